@@ -1,10 +1,10 @@
 // A project says how a test file runs, and tests/levels/levels.ts says when. See CONTRIBUTING.md#tests.
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { compilerFlags } from './pipeline/config/compiler-flags.ts';
-import { assignLevels, fromRoot, isTestIn, longTests } from './tests/levels/files.ts';
-import { coldTests, isolatedTests } from './tests/levels/levels.ts';
-import { noModels } from './tests/pipeline/ocr/paddle/test-models.ts';
+import { compilerFlags } from '#pipeline/system/config/compiler-flags.ts';
+import { assignLevels, fromRoot, isTestIn, longTests } from '#tests/levels/files.ts';
+import { coldTests, isolatedTests } from '#tests/levels/levels.ts';
+import { noModels } from '#tests/pipeline/ocr/paddle/test-models.ts';
 
 // Models that a developer has downloaded must not change the engine of the tests.
 process.env.MINUTEBOOK_TEST_MODELS ??= process.env.MINUTEBOOK_OCR_MODELS ?? '';

@@ -12,11 +12,11 @@ import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
-import { rowsOf } from '../catalogue/check-up/rows.ts';
-import { openForReading } from '../catalogue/database.ts';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { keys } from '../pipeline/store/objects/keys.ts';
-import type { MinutesRecord } from '../schemas/record.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { childCpuSeconds } from './child-processes.ts';
 
 const { values } = parseArgs({ options: { store: { type: 'string' } } });

@@ -2,10 +2,10 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { kernelsInBase64 } from '../pipeline/tagger/kernels/compiled.ts';
-import { modelFolder } from '../pipeline/tagger/model-files.ts';
-import type { Network } from '../pipeline/tagger/network.ts';
-import { networkIn } from '../training/model-folder.ts';
+import { kernelsInBase64 } from '#pipeline/stages/tagger/kernels/compiled.ts';
+import { modelFolder } from '#pipeline/stages/tagger/model-files.ts';
+import type { Network } from '#pipeline/stages/tagger/network.ts';
+import { networkIn } from '#training/model-folder.ts';
 
 export function cachedNetwork(work: string, model: string = modelFolder): Network {
   const graph = fs.readFileSync(path.join(model, 'network.onnx'), 'base64');

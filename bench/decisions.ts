@@ -1,9 +1,9 @@
 // Compares a change of filter on the page Decisions with a search, over HTTP: `node bench/decisions.ts STORE [WORDS…]`.
 // Each is the two requests that its page makes. No request is repeated, because the server caches its results.
 import { setTimeout } from 'node:timers/promises';
-import { serveReview } from '../apps/server/review.ts';
-import type { DecisionPage } from '../catalogue/decisions/schema.ts';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
+import { serveReview } from '#apps/server/review.ts';
+import type { DecisionPage } from '#catalogue/decisions/schema.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 
 const [store = 'minutes-store', ...given] = process.argv.slice(2);
 const words =

@@ -3,18 +3,22 @@
 //   node bench/handwriting.ts STORE FOLDER      FOLDER holds NAME.xml (PAGE) or NAME.txt for the imported NAME.*
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { currentRecord } from '../assist/reading/assist.ts';
-import { exitOnBadInput } from '../evaluation/script-errors.ts';
-import { layOut } from '../extractors/layout/lay-out.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { heightAt } from '../pipeline/formats/transcriptions/measure.ts';
-import type { Point, TranscribedPage } from '../pipeline/formats/transcriptions/model.ts';
-import { entriesOf, isTranscription, readTranscribedPage } from '../pipeline/formats/transcriptions/repository.ts';
-import { parseTranscription } from '../pipeline/formats/transcriptions/sandboxed/parse.ts';
-import { readMeeting } from '../pipeline/meeting-pages.ts';
-import { readInputs } from '../pipeline/store/edits/repository.ts';
-import { openStore } from '../pipeline/store/objects/address.ts';
-import { currentRecords } from '../pipeline/store/records/repository.ts';
+import { currentRecord } from '#assist/reading/assist.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { readMeeting } from '#pipeline/public/meeting-pages.ts';
+import { heightAt } from '#pipeline/readers/formats/transcriptions/measure.ts';
+import type { Point, TranscribedPage } from '#pipeline/readers/formats/transcriptions/model.ts';
+import {
+  entriesOf,
+  isTranscription,
+  readTranscribedPage,
+} from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { parseTranscription } from '#pipeline/readers/formats/transcriptions/sandboxed/parse.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { currentRecords } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { editDistance } from './error-rate.ts';
 
 interface Line {

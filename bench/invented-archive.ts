@@ -1,9 +1,9 @@
 // Invents the minutes of towns for benchmarks: with sums, returning matters, joint meetings and misread names.
 import fs from 'node:fs';
 import path from 'node:path';
-import { type Chance, chanceOf } from '../fixtures/chance.ts';
-import { keys } from '../pipeline/store/objects/keys.ts';
-import type { Amount, Item, MinutesRecord } from '../schemas/record.ts';
+import { type Chance, chanceOf } from '#fixtures/chance.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Amount, Item, MinutesRecord } from '#schemas/record.ts';
 import {
   ballot,
   decision,
@@ -14,7 +14,7 @@ import {
   section,
   sha256,
   vote,
-} from '../tests/catalogue/invented.ts';
+} from '#tests/catalogue/invented.ts';
 
 /** As real minutes have: a few short items and some long ones. */
 const itemsPerMeeting = 12;

@@ -1,11 +1,11 @@
 // Measures the size and time of rebuilt pages for the documents of a store: node bench/public-pdfs.ts STORE
 
-import { localBoundary } from '../catalogue/protection/local.ts';
-import { exitOnBadInput } from '../evaluation/script-errors.ts';
-import { openPublicPdfs } from '../pipeline/public/pdf/public-pdf.ts';
-import { readPublicView } from '../pipeline/public/view.ts';
-import { openStore } from '../pipeline/store/objects/address.ts';
-import { currentRecords, readRecord } from '../pipeline/store/records/repository.ts';
+import { localBoundary } from '#catalogue/protection/local.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { openPublicPdfs } from '#pipeline/public/pdf/public-pdf.ts';
+import { readPublicView } from '#pipeline/public/view.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { currentRecords, readRecord } from '#pipeline/store/records/repository.ts';
 
 const targetKilobytes = 150;
 

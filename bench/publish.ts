@@ -10,10 +10,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
-import { buildWith } from '../pipeline/config/current-build.ts';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { openFolderStore } from '../pipeline/store/objects/folder.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { childCpuSeconds, childMemory } from './child-processes.ts';
 import { inventedMeeting, putRecord } from './invented-archive.ts';
 

@@ -4,24 +4,24 @@
 //
 // The installed network reads the validation sets. With the folder of a training run, each teacher also reads its fold.
 import path from 'node:path';
-import { compareRecord } from '../evaluation/comparison.ts';
-import { openPageReader, type PageReader } from '../evaluation/read-pages.ts';
-import { f1, type Group, pooled, sum, type Tallies, type Tally } from '../evaluation/tally.ts';
-import { meetingFields } from '../extractors/annotations/annotation.ts';
-import { annotateFound } from '../extractors/annotators/annotators.ts';
-import { assemble } from '../extractors/assemble/assemble.ts';
-import type { Annotated } from '../extractors/assemble/draft.ts';
-import type { MinutesFacts } from '../extractors/assemble/facts.ts';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
-import { foundFrom } from '../pipeline/stages/resolve.ts';
-import { score } from '../pipeline/stages/tag.ts';
-import type { Network } from '../pipeline/tagger/network.ts';
-import { extractRuleFacts } from '../pipeline/workers/extract-pages.ts';
-import type { GoldRecord } from '../schemas/learning/gold.ts';
-import { folds, realDocuments } from '../training/data/corpus.ts';
-import { type Labelled, realMinutes, validationSets } from '../training/data/test-sets.ts';
-import { commandWithFolders, type Folders, runCommand } from '../training/options.ts';
-import { markdownTable, points, scoreTable } from '../training/score-table.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { openPageReader, type PageReader } from '#evaluation/read-pages.ts';
+import { f1, type Group, pooled, sum, type Tallies, type Tally } from '#evaluation/tally.ts';
+import { meetingFields } from '#extractors/annotations/annotation.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { foundFrom } from '#pipeline/stages/resolve.ts';
+import { score } from '#pipeline/stages/tag.ts';
+import type { Network } from '#pipeline/stages/tagger/network.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import { folds, realDocuments } from '#training/data/corpus.ts';
+import { type Labelled, realMinutes, validationSets } from '#training/data/test-sets.ts';
+import { commandWithFolders, type Folders, runCommand } from '#training/options.ts';
+import { markdownTable, points, scoreTable } from '#training/score-table.ts';
 import { cachedNetwork } from './cached-network.ts';
 
 interface Options extends Folders {

@@ -2,10 +2,10 @@
 //
 //   node bench/same-objects.ts s3://minutes ./store
 import { createHash } from 'node:crypto';
-import { exitOnBadInput } from '../evaluation/script-errors.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { openStore } from '../pipeline/store/objects/address.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 exitOnBadInput();
 const [one = '', other = ''] = process.argv.slice(2);

@@ -1,7 +1,7 @@
 // A folder of a model's requests and answers: NAME.txt is the text of a request, and NAME.json its answer.
 import fs from 'node:fs';
 import path from 'node:path';
-import { parseJson } from '../assist/endpoint/reply.ts';
+import { parseJson } from '#assist/endpoint/reply.ts';
 
 export interface SavedAnswer {
   readonly name: string;

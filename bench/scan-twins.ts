@@ -6,13 +6,13 @@ import { mkdir, mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { extractGold } from '../evaluation/extraction.ts';
-import { readGold } from '../evaluation/gold-set.ts';
-import { type EvaluationReport, evaluate } from '../evaluation/report.ts';
-import { missLines } from '../evaluation/report-text.ts';
-import { f1, type Group } from '../evaluation/tally.ts';
-import { scanOf } from '../fixtures/degraded/scan.ts';
-import type { Wear } from '../fixtures/degraded/scanner.ts';
+import { extractGold } from '#evaluation/extraction.ts';
+import { readGold } from '#evaluation/gold-set.ts';
+import { type EvaluationReport, evaluate } from '#evaluation/report.ts';
+import { missLines } from '#evaluation/report-text.ts';
+import { f1, type Group } from '#evaluation/tally.ts';
+import { scanOf } from '#fixtures/degraded/scan.ts';
+import type { Wear } from '#fixtures/degraded/scanner.ts';
 
 /** What archives get, from good to bad; each document is scanned in the next way. */
 const wears: readonly Wear[] = [

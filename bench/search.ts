@@ -4,8 +4,8 @@
 //
 // The file has one search on each line. Without it, searches are made of words from the titles of the catalogue.
 import fs from 'node:fs';
-import { openForReading } from '../catalogue/database.ts';
-import { search, strictSearch } from '../catalogue/search/search.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { search, strictSearch } from '#catalogue/search/search.ts';
 
 const [file, searchesFile] = process.argv.slice(2);
 if (file === undefined) throw new Error('Give the path of a catalogue.');

@@ -5,14 +5,14 @@
 // SERIES has one folder per organisation, with file names that sort by date. OTHERS hold further organisations.
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { exitOnBadInput } from '../evaluation/script-errors.ts';
-import { type Fingerprint, fingerprintOf } from '../extractors/annotators/profile/template/fingerprint.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { type Fingerprint, fingerprintOf } from '#extractors/annotators/profile/template/fingerprint.ts';
 import {
   defaultMinSimilarity,
   templateOf,
   templateSimilarity,
-} from '../extractors/annotators/profile/template/template.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
+} from '#extractors/annotators/profile/template/template.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 function fingerprintsIn(cwd: string): { folder: string; fingerprint: Fingerprint }[] {
   return globSync('**/*.txt', { cwd })

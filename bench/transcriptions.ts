@@ -7,9 +7,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import { bookOf, meetingPage } from '../fixtures/transcribed/book.ts';
-import { exportOf, writeFiles } from '../fixtures/transcribed/formats.ts';
-import { packageRoot } from '../pipeline/config/installation.ts';
+import { bookOf, meetingPage } from '#fixtures/transcribed/book.ts';
+import { exportOf, writeFiles } from '#fixtures/transcribed/formats.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { childCpuSeconds, childMemory } from './child-processes.ts';
 
 const [pageCount = 1_000, ocrCount = 8] = process.argv.slice(2).map(Number);

@@ -6,15 +6,15 @@
 import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { dataFolder, requireData } from '../evaluation/data-folder.ts';
-import { exitOnBadInput } from '../evaluation/script-errors.ts';
-import { judgePages } from '../extractors/judgement/judgement.ts';
-import { layOut } from '../extractors/layout/lay-out.ts';
-import { ocrLanguage } from '../pipeline/config/ocr-languages.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { openReaderPool } from '../pipeline/formats/pdf-reader/pool.ts';
-import { openOcrPool } from '../pipeline/ocr/pool.ts';
-import { mergedPage } from '../pipeline/ocr/postprocess/merged-page.ts';
+import { dataFolder, requireData } from '#evaluation/data-folder.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { judgePages } from '#extractors/judgement/judgement.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import { openOcrPool } from '#pipeline/readers/ocr/pool.ts';
+import { mergedPage } from '#pipeline/readers/ocr/postprocess/merged-page.ts';
+import { ocrLanguage } from '#pipeline/system/config/ocr-languages.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { editDistance } from './error-rate.ts';
 
 exitOnBadInput();

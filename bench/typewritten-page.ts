@@ -1,5 +1,5 @@
 // A dense typewritten page for the OCR benchmark.
-import { rawPdf } from '../fixtures/hostile/raw-pdf.ts';
+import { rawPdf } from '#fixtures/hostile/raw-pdf.ts';
 
 /** Courier of 8 points, single-spaced on A4, which gives about 1,700 English words. Lengths are in points. */
 const type = { size: 8, leading: 8.5, columns: 118, rows: 95, left: 14, top: 820 } as const;

@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { packageRoot } from '../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { childCpuSeconds } from './child-processes.ts';
 
 const text = { type: 'string' } as const;

@@ -12,12 +12,12 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { openPageReader } from '../evaluation/read-pages.ts';
-import { scanOf, scanPdf } from '../fixtures/degraded/scan.ts';
-import { defaultConfiguration } from '../pipeline/config/configuration.ts';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { listSources } from '../pipeline/intake/files/listing.ts';
-import type { PageModel } from '../schemas/pages.ts';
+import { openPageReader } from '#evaluation/read-pages.ts';
+import { scanOf, scanPdf } from '#fixtures/degraded/scan.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { processorSeconds } from './processor-time.ts';
 
 interface Command {

@@ -2,8 +2,8 @@
 
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import type { Checked } from '../pipeline/public/protected-store.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
 import { type LinkEdit, readEdits } from './links/edits/repository.ts';
 import { readVersions, type StoredVersions } from './versions/repository.ts';

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { limits } from './limits.ts';
 
 /** `MBUC` in the file header, so that another program's database is never mistaken for a catalogue. */

@@ -1,16 +1,16 @@
 // Reads one document from the record repository and converts it to catalogue rows.
 
 import { hash } from 'node:crypto';
-import { linesOutsideItems } from '../extractors/privacy/publication/outside-lines.ts';
-import { errorTable } from '../pipeline/errors.ts';
-import type { ProtectedStore } from '../pipeline/public/protected-store.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { readOtherNames } from '../pipeline/store/originals/other-names.ts';
-import { readFailure, readRecord, readText } from '../pipeline/store/records/repository.ts';
-import { orCorruption } from '../pipeline/system-errors.ts';
-import { cappedExtraction } from '../schemas/contradictory-votes.ts';
-import { shownAs } from '../schemas/papers.ts';
-import type { DocumentKind, MinutesRecord } from '../schemas/record.ts';
+import { linesOutsideItems } from '#extractors/privacy/publication/outside-lines.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readOtherNames } from '#pipeline/store/originals/other-names.ts';
+import { readFailure, readRecord, readText } from '#pipeline/store/records/repository.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { cappedExtraction } from '#schemas/contradictory-votes.ts';
+import { shownAs } from '#schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '#schemas/record.ts';
 import type { Inputs } from './inventory.ts';
 import { masksDate } from './links/dates/evidence.ts';
 import { failureRow, unreadRow } from './rows/document-rows.ts';
@@ -83,8 +83,8 @@ export async function rowsOf(
 }
 
 async function staysWithheld(store: Store, record: MinutesRecord): Promise<0 | 1> {
-  const { isWithheld } = await import('../pipeline/public/view.ts');
-  const { withoutWording } = await import('../pipeline/public/wording.ts');
+  const { isWithheld } = await import('#pipeline/public/view.ts');
+  const { withoutWording } = await import('#pipeline/public/wording.ts');
   return isWithheld(record) && isWithheld(await withoutWording(store, record)) ? 1 : 0;
 }
 
@@ -114,8 +114,8 @@ async function publicParts(
   version: string,
   onlyCleared: boolean,
 ): Promise<Parts> {
-  const { readPublicView } = await import('../pipeline/public/view.ts');
-  const { publicDocumentOf } = await import('../pipeline/public/document.ts');
+  const { readPublicView } = await import('#pipeline/public/view.ts');
+  const { publicDocumentOf } = await import('#pipeline/public/document.ts');
   const view = await readPublicView(store, record, version, { clearance: onlyCleared ? 'required' : undefined });
   const { text = null, outside = [] } = publicDocumentOf(record, view, view.fullText()) ?? {};
   return {

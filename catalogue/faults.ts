@@ -1,6 +1,6 @@
 // Maps SQLite errors to minutebook's error codes.
-import { MinutebookError } from '../pipeline/errors.ts';
-import type { ErrorCode } from '../schemas/failure.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { ErrorCode } from '#schemas/failure.ts';
 
 /** Primary result codes of SQLite: https://www.sqlite.org/rescode.html. */
 const codes: ReadonlyMap<number, readonly [code: ErrorCode, what: string]> = new Map([

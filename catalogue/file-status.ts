@@ -1,6 +1,6 @@
 // Detects whether a file is missing, is a catalogue, or belongs to another program.
 import { open } from 'node:fs/promises';
-import { errnoOf, storeFault } from '../pipeline/system-errors.ts';
+import { errnoOf, storeFault } from '#pipeline/system/system-errors.ts';
 import { applicationId } from './database.ts';
 
 /** `foreign` is another program's database, and `unknown` is no database at all. */

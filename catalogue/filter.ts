@@ -1,6 +1,6 @@
 // Parses the filters that search and export share, and matches names against them.
 import * as z from 'zod';
-import { MinutebookError } from '../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { nameWords, slug } from './links/names.ts';
 import { wordsOf } from './search/folding.ts';
 import { stemmedLanguages, stemOf } from './search/stems.ts';

@@ -1,11 +1,11 @@
 // Lists the current record or failure of each document, with a fingerprint for detecting changes.
 
-import type { Checked } from '../pipeline/public/protected-store.ts';
-import { readAnswer, readAnswers } from '../pipeline/store/edits/publication-answers.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { listOtherNames } from '../pipeline/store/originals/other-names.ts';
-import { type DocumentState, documentState, listDocuments } from '../pipeline/store/records/repository.ts';
-import type { PublicationAnswer } from '../schemas/edits/publication-answer.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
+import { readAnswer, readAnswers } from '#pipeline/store/edits/publication-answers.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { listOtherNames } from '#pipeline/store/originals/other-names.ts';
+import { type DocumentState, documentState, listDocuments } from '#pipeline/store/records/repository.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 
 export interface Inputs extends Pick<DocumentState, 'id' | 'record' | 'failure' | 'damage'> {
   /** In bytes; 0 if the original is missing. */

@@ -4,11 +4,11 @@ import { hash, randomUUID } from 'node:crypto';
 import fs, { existsSync, mkdirSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { keys } from '../pipeline/store/objects/keys.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { errnoOf, isReadOnly } from '../pipeline/system-errors.ts';
-import { temporaryPrefix } from '../pipeline/temporary-folders.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf, isReadOnly } from '#pipeline/system/system-errors.ts';
+import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
 
 /** Not a valid store key, so it cannot collide with an object. */
 const fileName = 'catalogue.sqlite';

@@ -1,6 +1,6 @@
 // Resolves the ids and names that users type for documents and items.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 const maxListed = 10;
 

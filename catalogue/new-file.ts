@@ -4,8 +4,8 @@ import { open, readdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import pRetry from 'p-retry';
-import { storeFault } from '../pipeline/system-errors.ts';
-import { isRunning } from '../pipeline/temporary-folders.ts';
+import { storeFault } from '#pipeline/system/system-errors.ts';
+import { isRunning } from '#pipeline/system/temporary-folders.ts';
 import { openLocked } from './database.ts';
 import { isBusy } from './faults.ts';
 

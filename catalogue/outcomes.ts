@@ -1,5 +1,5 @@
 // Groups the outcomes of decisions by what they mean for a matter.
-import type { Outcome } from '../schemas/record.ts';
+import type { Outcome } from '#schemas/record.ts';
 
 export const adopted: readonly Outcome[] = ['adopted', 'adopted-amended'];
 

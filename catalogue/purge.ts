@@ -1,8 +1,8 @@
 // Updates a catalogue so that deleted rows leave no trace in its file.
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { keys } from '../pipeline/store/objects/keys.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { catalogueFault } from './faults.ts';
 import { statusOfFile } from './file-status.ts';
 import { isDefaultCatalogue, publicCatalogueFile } from './location.ts';

@@ -1,6 +1,6 @@
 // Summarises a catalogue: bodies, years, pages, coverage, grades and failures.
 import type { DatabaseSync } from 'node:sqlite';
-import type { MissingMeeting } from '../schemas/missing-meeting.ts';
+import type { MissingMeeting } from '#schemas/missing-meeting.ts';
 import { heldMeetings } from './check-up/rows.ts';
 import { type ArchiveCounts, archiveCountsOf, preferredCounts } from './counts.ts';
 import { numberOrNull, textOrNull } from './links/values.ts';

@@ -1,6 +1,6 @@
 // Decides which outcomes and vote results are uncertain. The website withholds them, and every other view marks them.
-import { undecidedDisputes } from '../schemas/dispute.ts';
-import type { Decision, MinutesRecord } from '../schemas/record.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { Decision, MinutesRecord } from '#schemas/record.ts';
 
 /** For votes, and for decisions without `doubtful`. A fact that a person has confirmed has confidence 1. */
 export const minStatedConfidence = 0.5;

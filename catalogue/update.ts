@@ -1,10 +1,10 @@
 // Updates the catalogue of a store incrementally and atomically.
 import { backup, type DatabaseSync } from 'node:sqlite';
 import PQueue from 'p-queue';
-import { MinutebookError } from '../pipeline/errors.ts';
-import type { Checked } from '../pipeline/public/protected-store.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { isCorruption } from '../pipeline/system-errors.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isCorruption } from '#pipeline/system/system-errors.ts';
 import { type Changes, changesFor, isEmpty, type Sources, sourcesOf } from './changes.ts';
 import { inTransaction, openForReading, openForWriting, openLocked, versionOf } from './database.ts';
 import { catalogueFault, isBusy } from './faults.ts';

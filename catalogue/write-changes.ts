@@ -1,10 +1,10 @@
 // Applies changed documents to the catalogue's rows, search index and links.
 
 import type { DatabaseSync } from 'node:sqlite';
-import type { Checked } from '../pipeline/public/protected-store.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { isPaperKind } from '../schemas/papers.ts';
-import type { DocumentKind } from '../schemas/record.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 import { poorPageWriter } from './browse/poor-pages.ts';
 import { filterTextWriter } from './browse/text-filter.ts';
 import type { Changes } from './changes.ts';

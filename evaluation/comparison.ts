@@ -1,5 +1,5 @@
 // A gold record and the record extracted from the same PDF to what is right, wrong and missed in it.
-import type { GoldRecord } from '../schemas/learning/gold.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
 import type { Compared, Comparison } from './findings.ts';
 import { compareAttendance } from './groups/attendance.ts';
 import { compareItems } from './groups/items.ts';

@@ -1,6 +1,6 @@
 // Leaves the entries of consent lists out of a record, for gold that was labelled without them.
-import { isDecidedWithList } from '../extractors/assemble/consent.ts';
-import type { GoldRecord } from '../schemas/learning/gold.ts';
+import { isDecidedWithList } from '#extractors/assemble/consent.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
 import type { Compared } from './findings.ts';
 import { pairItems } from './groups/items.ts';
 

@@ -1,8 +1,8 @@
 // Finds the project's real minutes, which are not distributed. Only tests, benchmarks and training use them.
 import fs from 'node:fs';
 import path from 'node:path';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 /** Used if MINUTEBOOK_DATA is not set. It need not exist. */
 export const defaultDataFolder: string = path.join(packageRoot, '..', 'shared');

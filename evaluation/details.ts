@@ -1,7 +1,7 @@
 // Scores the details of decisions against labels: operative text, expenditure, dissent and elected people.
 import * as z from 'zod';
-import { isCarried } from '../extractors/assemble/details/place.ts';
-import type { Decision } from '../schemas/record.ts';
+import { isCarried } from '#extractors/assemble/details/place.ts';
+import type { Decision } from '#schemas/record.ts';
 import type { Compared } from './findings.ts';
 import { pairUp } from './pairing.ts';
 import { samePerson } from './person.ts';

@@ -1,15 +1,15 @@
 // The PDFs beside gold records to their records, made on the spot by the pipeline.
 
-import type { Configuration } from '../pipeline/config/configuration.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { listSources } from '../pipeline/intake/files/listing.ts';
-import { eachFile } from '../pipeline/intake/local/entries.ts';
-import { type RunOptions, runDocuments } from '../pipeline/intake/local/run.ts';
-import type { ProfileOffer } from '../pipeline/profiles/offer.ts';
-import { extractPages, extractPagesWithoutTagger } from '../pipeline/workers/extract-pages.ts';
-import type { Outcome } from '../pipeline/workers/outcome.ts';
-import type { Result } from '../pipeline/workers/result.ts';
-import { type MinutesRecord, minutesRecord } from '../schemas/record.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { eachFile } from '#pipeline/jobs/intake/local/entries.ts';
+import { type RunOptions, runDocuments } from '#pipeline/jobs/intake/local/run.ts';
+import { extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import type { Result } from '#pipeline/jobs/workers/result.ts';
+import type { ProfileOffer } from '#pipeline/stages/profiles/offer.ts';
+import type { Configuration } from '#pipeline/system/config/configuration.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import type { GoldDocument, RecordFinder } from './gold-set.ts';
 import { openPageReader } from './read-pages.ts';
 

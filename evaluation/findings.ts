@@ -1,6 +1,6 @@
 // What comparing a record with gold finds: tallies, disagreements, and facts judged right or wrong.
-import type { FactGroup } from '../extractors/confidence/confidence.ts';
-import type { MinutesRecord } from '../schemas/record.ts';
+import type { FactGroup } from '#extractors/confidence/confidence.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Group, Tallies } from './tally.ts';
 
 /** One disagreement; `gold` null: the record has too much, `got` null: it has too little. */

@@ -2,10 +2,10 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
-import { decodeEditedText, parseEditedJson } from '../pipeline/config/edited-json.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { type GoldRecord, goldRecord } from '../schemas/learning/gold.ts';
-import { type MinutesRecord, minutesRecord } from '../schemas/record.ts';
+import { decodeEditedText, parseEditedJson } from '#pipeline/system/config/edited-json.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type GoldRecord, goldRecord } from '#schemas/learning/gold.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 
 const goldEnding = '.gold.json';
 const recordEnding = '.json';

@@ -4,10 +4,10 @@ import fs from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
-import { inspected, inspectionOf } from '../extractors/judgement/inspection.ts';
-import { type JudgedDocument, judgePages, type PageJudgement } from '../extractors/judgement/judgement.ts';
-import { openReaderPool, type ReaderPool } from '../pipeline/formats/pdf-reader/pool.ts';
-import { type OcrPool, openOcrPool } from '../pipeline/ocr/pool.ts';
+import { inspected, inspectionOf } from '#extractors/judgement/inspection.ts';
+import { type JudgedDocument, judgePages, type PageJudgement } from '#extractors/judgement/judgement.ts';
+import { openReaderPool, type ReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import { type OcrPool, openOcrPool } from '#pipeline/readers/ocr/pool.ts';
 
 /** Hex digits of a SHA-256 that name a document in the list. */
 const nameLength = 12;

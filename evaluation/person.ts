@@ -1,6 +1,6 @@
 // Decides whether two names are one person's, allowing for initials, omitted names and one edit.
 
-import { withinOneEdit } from '../extractors/text/similarity.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
 import { tokens } from './wording.ts';
 
 /** How sure two names are one person's; only the order matters, the surest pair is made first. */

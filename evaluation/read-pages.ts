@@ -1,18 +1,18 @@
 // Reads PDFs to their pages, OCR included, so that learning and calibration can extract them many times.
 import path from 'node:path';
-import { sliceDocument } from '../extractors/meetings/slice.ts';
-import { describeBuild } from '../pipeline/config/build.ts';
-import type { Configuration } from '../pipeline/config/configuration.ts';
-import { stageLabels } from '../pipeline/config/stage-versions.ts';
-import { openReaderPool } from '../pipeline/formats/pdf-reader/pool.ts';
-import { readLimits } from '../pipeline/limits.ts';
-import { openOcrPool } from '../pipeline/ocr/pool.ts';
-import { pageReading } from '../pipeline/pipeline.ts';
-import type { Context } from '../pipeline/stages/stage.ts';
-import { openNullStore } from '../pipeline/store/objects/null.ts';
-import { identify } from '../pipeline/store/originals/original.ts';
-import type { MeetingRange } from '../schemas/edits/input.ts';
-import type { ReadDocument } from '../schemas/pages.ts';
+import { sliceDocument } from '#extractors/meetings/slice.ts';
+import { pageReading } from '#pipeline/pipeline.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import { openOcrPool } from '#pipeline/readers/ocr/pool.ts';
+import type { Context } from '#pipeline/stages/stage.ts';
+import { openNullStore } from '#pipeline/store/objects/null.ts';
+import { identify } from '#pipeline/store/originals/original.ts';
+import { describeBuild } from '#pipeline/system/config/build.ts';
+import type { Configuration } from '#pipeline/system/config/configuration.ts';
+import { stageLabels } from '#pipeline/system/config/stage-versions.ts';
+import { readLimits } from '#pipeline/system/limits.ts';
+import type { MeetingRange } from '#schemas/edits/input.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 
 export interface PageReader {
   /** Parses the file in the sandbox. Rejects with a MinutebookError or the abort reason. */

@@ -1,5 +1,5 @@
 // Judged facts to the table that shows whether a confidence of 0.9 is right nine times in ten.
-import { type FactGroup, factGroups } from '../extractors/confidence/confidence.ts';
+import { type FactGroup, factGroups } from '#extractors/confidence/confidence.ts';
 import type { JudgedFact } from './findings.ts';
 
 /** A fact as far as its reliability is asked. */

@@ -1,11 +1,11 @@
 // Joins labelled minutes into one volume, splits it again, and compares the result with the separate files.
-import { layOut } from '../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../extractors/meetings/boundaries.ts';
-import { comparePositions, isInRange, startOfFile } from '../extractors/meetings/position.ts';
-import { sliceDocument } from '../extractors/meetings/slice.ts';
-import { extractPages } from '../pipeline/workers/extract-pages.ts';
-import type { MeetingRange, Position } from '../schemas/edits/input.ts';
-import type { ReadDocument } from '../schemas/pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { comparePositions, isInRange, startOfFile } from '#extractors/meetings/position.ts';
+import { sliceDocument } from '#extractors/meetings/slice.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { MeetingRange, Position } from '#schemas/edits/input.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { compareRecord } from './comparison.ts';
 import type { GoldDocument } from './gold-set.ts';
 import { overall, sum, type Tallies } from './tally.ts';

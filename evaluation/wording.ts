@@ -1,6 +1,6 @@
 // Compares the words of two texts, ignoring case, diacritics and punctuation.
-import { normaliseText } from '../extractors/text/normalisation.ts';
-import { diceCoefficient, overlapCoefficient } from '../extractors/text/similarity.ts';
+import { normaliseText } from '#extractors/text/normalisation.ts';
+import { diceCoefficient, overlapCoefficient } from '#extractors/text/similarity.ts';
 
 /** Share of like words from which two texts are the same fact; measured on the labelled documents by the scorer's authors. */
 export const minSimilarity = {

@@ -1,8 +1,8 @@
 // Says what a cited answer lacks and what it covers, in the same words for the command line and the app.
 
-import type { CitedAnswer } from '../schemas/assist/answer.ts';
-import { missingList } from '../schemas/missing-meeting.ts';
-import { bodyText } from '../schemas/organization.ts';
+import type { CitedAnswer } from '#schemas/assist/answer.ts';
+import { missingList } from '#schemas/missing-meeting.ts';
+import { bodyText } from '#schemas/organization.ts';
 import { moneyText } from './money.ts';
 
 const wording = {

@@ -1,5 +1,5 @@
 // Turns the local dates and clock times of minutes into date-times: RFC 3339 if their time zone is known, else ISO 8601 local time.
-import type { Meeting } from '../schemas/record.ts';
+import type { Meeting } from '#schemas/record.ts';
 import { isDay } from './akoma-ntoso/moments.ts';
 
 const dayMilliseconds = 86_400_000;

@@ -1,13 +1,13 @@
 // A store into an export: the documents that were asked for, in one format, in a folder that is whole or not there.
 
-import { requireSnapshot } from '../catalogue/live/snapshot.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { type LeftOutCounts, withOmission } from '../pipeline/public/left-out.ts';
-import type { Protect } from '../pipeline/public/protected-store.ts';
-import { lackingIn } from '../pipeline/public/unanswered.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { outputFault } from '../pipeline/system-errors.ts';
-import { isPaperKind } from '../schemas/papers.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import { type LeftOutCounts, withOmission } from '#pipeline/public/left-out.ts';
+import type { Protect } from '#pipeline/public/protected-store.ts';
+import { lackingIn } from '#pipeline/public/unanswered.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { outputFault } from '#pipeline/system/system-errors.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { openChangeFeed } from './changes/feed.ts';
 import type { ExportFormat, ExportSettings, ExportWriter, Shown } from './format.ts';
 import { openOutFolder } from './output/out-folder.ts';

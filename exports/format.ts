@@ -1,8 +1,8 @@
 // What a format of export is: records in, files of one folder out.
 
-import type { ProtectedStore } from '../pipeline/public/protected-store.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import type { MinutesRecord } from '../schemas/record.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { OutFolder } from './output/out-folder.ts';
 import type { PassageDocument } from './passages/passage-document.ts';
 import type { Replacement } from './passages/replacements.ts';

@@ -7,8 +7,8 @@ import type {
   DocumentKind,
   Outcome,
   Vote,
-} from '../schemas/record.ts';
-import type { Topic } from '../schemas/topic.ts';
+} from '#schemas/record.ts';
+import type { Topic } from '#schemas/topic.ts';
 
 type Labels<Value extends string> = Readonly<Record<'en' | 'da', Readonly<Record<Value, string>>>>;
 

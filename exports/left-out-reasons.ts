@@ -1,5 +1,5 @@
 // Says why a sum is left out of spending, in the same words for the command line and the app.
-import type { LeftOutReason } from '../catalogue/browse/spending-schema.ts';
+import type { LeftOutReason } from '#catalogue/browse/spending-schema.ts';
 
 export const leftOutReasons: Readonly<Record<'en' | 'da', Readonly<Record<LeftOutReason, string>>>> = {
   en: {

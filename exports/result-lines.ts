@@ -1,7 +1,7 @@
 // Words the tallies, opponents and amounts of a search result, for the CLI, the website and the review app.
 
-import { adopted } from '../catalogue/outcomes.ts';
-import type { DecisionSummary, ItemSummary } from '../schemas/decision-summary.ts';
+import { adopted } from '#catalogue/outcomes.ts';
+import type { DecisionSummary, ItemSummary } from '#schemas/decision-summary.ts';
 import { amountLabels, markedOutcome, outcomeLabels, resultLabels } from './labels.ts';
 import { moneyText } from './money.ts';
 

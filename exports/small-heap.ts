@@ -1,5 +1,5 @@
 // A process that makes and drops much into one whose memory stays small.
-import { setOnPinnedRuntime } from '../pipeline/config/runtime.ts';
+import { setOnPinnedRuntime } from '#pipeline/system/config/runtime.ts';
 
 /**
  * Holds V8's space for new objects at its first size, and lets the rest of the heap grow by a third of what is in use

@@ -1,7 +1,7 @@
 // The content of `export.json`.
 
-import type { Filter } from '../catalogue/filter.ts';
-import type { LeftOutCounts } from '../pipeline/public/left-out.ts';
+import type { Filter } from '#catalogue/filter.ts';
+import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
 
 /** What an export holds; it stands in its `export.json`. */
 export interface ExportSummary extends LeftOutCounts {

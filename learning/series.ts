@@ -1,12 +1,12 @@
 // Measures learning: for each organisation, learns from its oldest minutes and scores the later ones.
 
-import { alignGold, assembleAligned } from '../evaluation/alignment/align.ts';
-import { compareRecord } from '../evaluation/comparison.ts';
-import type { GoldDocument } from '../evaluation/gold-set.ts';
-import { overall, sum, type Tallies } from '../evaluation/tally.ts';
-import { extractPages, extractRuleFacts } from '../pipeline/workers/extract-pages.ts';
-import { type Profile, profileVersion } from '../schemas/learning/profile.ts';
-import type { ReadDocument } from '../schemas/pages.ts';
+import { alignGold, assembleAligned } from '#evaluation/alignment/align.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import type { GoldDocument } from '#evaluation/gold-set.ts';
+import { overall, sum, type Tallies } from '#evaluation/tally.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { type Profile, profileVersion } from '#schemas/learning/profile.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { type Example, exampleOf } from './profile/example.ts';
 import { learnProfile } from './profile/learn.ts';
 

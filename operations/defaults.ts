@@ -1,11 +1,11 @@
 // Saves the organization, body and currency that a user gives for a delivery or for the whole archive.
 import PQueue from 'p-queue';
-import { type Defaults, editForDelivery } from '../catalogue/links/edits/organization-requests.ts';
-import { appendEdit, readEdits } from '../catalogue/links/edits/repository.ts';
-import { requireSnapshot } from '../catalogue/live/snapshot.ts';
-import { catalogueFileOrTemporary } from '../catalogue/location.ts';
-import { updateCatalogue } from '../catalogue/update.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
+import { type Defaults, editForDelivery } from '#catalogue/links/edits/organization-requests.ts';
+import { appendEdit, readEdits } from '#catalogue/links/edits/repository.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import { catalogueFileOrTemporary } from '#catalogue/location.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 
 interface Place {
   /** The ids of the delivered files. Default: all. */

@@ -1,10 +1,10 @@
 // Repairs what sync programs and incomplete restores have done to archive masks and histories.
-import type { Archive } from '../pipeline/review/corrections/save.ts';
-import { repairHistory } from '../pipeline/review/repair-history.ts';
-import { repairArchiveMasks } from '../pipeline/store/edits/archive-masks.ts';
-import { listDocuments } from '../pipeline/store/records/repository.ts';
-import { type Checked, historyFolder } from '../pipeline/store/records/verification.ts';
-import { orCorruption } from '../pipeline/system-errors.ts';
+import type { Archive } from '#pipeline/jobs/review/corrections/save.ts';
+import { repairHistory } from '#pipeline/jobs/review/repair-history.ts';
+import { repairArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { listDocuments } from '#pipeline/store/records/repository.ts';
+import { type Checked, historyFolder } from '#pipeline/store/records/verification.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 
 /** Reports what it has repaired. What it cannot repair is left for `verifyStore` to find. */
 export async function* repairHistories(archive: Archive): AsyncIterable<Checked> {

@@ -1,25 +1,25 @@
 // Checks every original, record, text and active profile of a store, and optionally quarantines the damaged ones.
 
-import { storedSearches } from '../catalogue/news/followed.ts';
-import { damagedObjects } from '../pipeline/formats/transcriptions/repository.ts';
-import { lastRevision, readRevision, readStoredProfile } from '../pipeline/profiles/repository.ts';
-import { readArchiveMasks } from '../pipeline/store/edits/archive-masks.ts';
-import { readInputs } from '../pipeline/store/edits/repository.ts';
-import { keys } from '../pipeline/store/objects/keys.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { isIntact } from '../pipeline/store/originals/original.ts';
-import { damageTexts } from '../pipeline/store/records/damage.ts';
-import { readMeetings } from '../pipeline/store/records/manifest.ts';
-import { quarantine, quarantineRecord } from '../pipeline/store/records/quarantine.ts';
-import { type DocumentState, listDocuments } from '../pipeline/store/records/repository.ts';
+import { storedSearches } from '#catalogue/news/followed.ts';
+import { damagedObjects } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { lastRevision, readRevision, readStoredProfile } from '#pipeline/stages/profiles/repository.ts';
+import { readArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { isIntact } from '#pipeline/store/originals/original.ts';
+import { damageTexts } from '#pipeline/store/records/damage.ts';
+import { readMeetings } from '#pipeline/store/records/manifest.ts';
+import { quarantine, quarantineRecord } from '#pipeline/store/records/quarantine.ts';
+import { type DocumentState, listDocuments } from '#pipeline/store/records/repository.ts';
 import {
   type Checked,
   checkRecord,
   historyFolder,
   strayFiles,
   type VerifyOptions,
-} from '../pipeline/store/records/verification.ts';
-import { orCorruption } from '../pipeline/system-errors.ts';
+} from '#pipeline/store/records/verification.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { unfinishedRemovals } from './remove/plan.ts';
 
 const importAgain = 'import the PDF again';

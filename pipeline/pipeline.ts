@@ -4,7 +4,7 @@
 //   per meeting   segment → extract → tag → resolve → annotate → amend → assemble → validate
 //   per file      emit
 
-import { transcriptionKey } from './formats/transcriptions/repository.ts';
+import { transcriptionKey } from './readers/formats/transcriptions/repository.ts';
 import { amend } from './stages/amend.ts';
 import { annotate } from './stages/annotate.ts';
 import { assemble } from './stages/assemble.ts';

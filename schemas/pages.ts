@@ -229,7 +229,7 @@ export type Typeset = z.infer<typeof typeset>;
 export interface Companions {
   /** Of a web page, as gzipped JSON. */
   readonly styleSheets?: string | undefined;
-  /** Of a file that LibreOffice has converted. See pipeline/formats/office/conversion.ts. */
+  /** Of a file that LibreOffice has converted. See pipeline/readers/formats/office/conversion.ts. */
   readonly conversion?: string | undefined;
 }
 

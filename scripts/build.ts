@@ -4,8 +4,9 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { isRunning } from '../pipeline/temporary-folders.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { isRunning } from '#pipeline/system/temporary-folders.ts';
+import packageFile from '../package.json' with { type: 'json' };
 import { isCurrent, sourceHash, stampName } from './build-stamp.ts';
 
 /** `compile` fills the folder that it is given. */
@@ -39,6 +40,10 @@ async function compileAll(folder: string): Promise<void> {
   const tsc = path.join(packageRoot, 'node_modules', 'typescript', 'bin', 'tsc');
   const options = ['-p', 'tsconfig.build.json', '--outDir', path.join(folder, 'types')];
   execFileSync(process.execPath, [tsc, ...options], { cwd: packageRoot, stdio: 'inherit' });
+  // The declarations import each other by name, and a user has no source for those names to point to.
+  const names = Object.keys(packageFile.imports).map((name) => [`${name}.ts`, `./${name.slice(1)}.d.ts`]);
+  const manifest = { type: 'module', imports: Object.fromEntries(names) };
+  fs.writeFileSync(path.join(folder, 'types', 'package.json'), JSON.stringify(manifest));
 }
 
 if (import.meta.main && !(process.argv.includes('--if-changed') && isCurrent(packageRoot)))

@@ -1,7 +1,7 @@
 // Compiles the review app into dist/review/.
 import path from 'node:path';
 import { build } from 'vite';
-import { packageRoot, reviewAppFolder } from '../pipeline/config/installation.ts';
+import { packageRoot, reviewAppFolder } from '#pipeline/system/config/installation.ts';
 import { compiledModule, inlinedSource } from './inline-languages.ts';
 
 export async function bundleApp(outDir: string = reviewAppFolder): Promise<void> {

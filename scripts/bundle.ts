@@ -3,8 +3,8 @@
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { type BuildOptions, build } from 'esbuild';
+import { packageRoot, programs, siteAssetsFolder } from '#pipeline/system/config/installation.ts';
 import packageFile from '../package.json' with { type: 'json' };
-import { packageRoot, programs, siteAssetsFolder } from '../pipeline/config/installation.ts';
 import { sources, stampName } from './build-stamp.ts';
 import { compiledModule, inlinedSource } from './inline-languages.ts';
 

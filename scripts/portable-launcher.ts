@@ -8,7 +8,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathToFileURL } from 'node:url';
-import { stopSignals } from '../pipeline/stop-signals.ts';
+import { stopSignals } from '#pipeline/system/stop-signals.ts';
 import { archiveFolder } from './portable-folder.ts';
 import { isSynced } from './portable-sync.ts';
 

@@ -2,8 +2,8 @@
 import { execFileSync, execSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import packageFile from '../package.json' with { type: 'json' };
-import { packageRoot } from '../pipeline/config/installation.ts';
 import { inlined } from './bundle.ts';
 
 export const platforms = {

@@ -8,8 +8,8 @@ import { parseArgs } from 'node:util';
 import { buildSync } from 'esbuild';
 import markdownIt from 'markdown-it';
 import { ZipFile } from 'yazl';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import packageFile from '../package.json' with { type: 'json' };
-import { packageRoot } from '../pipeline/config/installation.ts';
 import { type Manifest, missingLicences, standardText } from './portable-licences.ts';
 import { type Platform, packageFolder, packagesFor, platforms, readJson } from './portable-packages.ts';
 

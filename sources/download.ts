@@ -2,11 +2,11 @@
 import { hash } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import type { Response } from 'undici';
-import type { Converter } from '../pipeline/formats/converter.ts';
-import { headBytes, imageFormat, importedExtension, isWordName } from '../pipeline/formats/file-kind.ts';
-import { headOf } from '../pipeline/formats/formats.ts';
-import { portalPage } from '../pipeline/formats/messages.ts';
-import { wordFormatOf } from '../pipeline/formats/office/word-format.ts';
+import type { Converter } from '#pipeline/readers/formats/converter.ts';
+import { headBytes, imageFormat, importedExtension, isWordName } from '#pipeline/readers/formats/file-kind.ts';
+import { headOf } from '#pipeline/readers/formats/formats.ts';
+import { portalPage } from '#pipeline/readers/formats/messages.ts';
+import { wordFormatOf } from '#pipeline/readers/formats/office/word-format.ts';
 import { type Download, keyOf, type Validators } from './earlier-downloads.ts';
 import type { WebEntry } from './source.ts';
 import { fileNameOf, withoutSecrets } from './web/address.ts';

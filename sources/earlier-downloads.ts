@@ -1,10 +1,10 @@
 // What the run logs remember of each download, and when its address is asked again.
 import { hash } from 'node:crypto';
 import path from 'node:path';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { documentState, readRecord } from '../pipeline/store/records/repository.ts';
-import { eventsAt, type RunEvent } from '../pipeline/store/records/run-log.ts';
-import { orCorruption } from '../pipeline/system-errors.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, readRecord } from '#pipeline/store/records/repository.ts';
+import { eventsAt, type RunEvent } from '#pipeline/store/records/run-log.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import type { WebEntry } from './source.ts';
 
 type Logged = Extract<RunEvent, { event: 'downloaded' }>;

@@ -1,5 +1,5 @@
 // Chooses among the entries of a listing, and counts them by body and year.
-import type { FoundBody, SourceFilters } from '../schemas/web.ts';
+import type { FoundBody, SourceFilters } from '#schemas/web.ts';
 import type { SourceEntry } from './source.ts';
 import { decoded } from './web/address.ts';
 

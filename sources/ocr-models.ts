@@ -2,11 +2,11 @@
 import { hash, randomUUID } from 'node:crypto';
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { type ModelFile, publishedFiles, relativePathOf } from '../pipeline/config/ocr-models/files.ts';
-import { faultOf } from '../pipeline/config/ocr-models/installed.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { describeNetworkError } from '../pipeline/network-errors.ts';
-import { storeFault } from '../pipeline/system-errors.ts';
+import { type ModelFile, publishedFiles, relativePathOf } from '#pipeline/system/config/ocr-models/files.ts';
+import { faultOf } from '#pipeline/system/config/ocr-models/installed.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { describeNetworkError } from '#pipeline/system/network-errors.ts';
+import { storeFault } from '#pipeline/system/system-errors.ts';
 import { DownloadError } from './web/failures.ts';
 
 export interface DownloadOptions {

@@ -1,8 +1,8 @@
 // The interface of every source: it lists entries and gaps, and downloads nothing.
-import type { Converter } from '../pipeline/formats/converter.ts';
-import type { LinkedPage } from '../pipeline/formats/messages.ts';
-import type { Supplied } from '../schemas/edits/supplied.ts';
-import type { FailedDownload, SourceFilters } from '../schemas/web.ts';
+import type { Converter } from '#pipeline/readers/formats/converter.ts';
+import type { LinkedPage } from '#pipeline/readers/formats/messages.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
+import type { FailedDownload, SourceFilters } from '#schemas/web.ts';
 import type { WebClient } from './web/client.ts';
 
 /** A document at a source. What the source does not know is left out. */

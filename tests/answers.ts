@@ -1,8 +1,8 @@
 // Gives a publication answer to files that a test has put into a store without importing them.
 import fs from 'node:fs';
 import path from 'node:path';
-import { keys } from '../pipeline/store/objects/keys.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 
 const keyOf = (fileId: string) => `${keys.publicationAnswers(fileId)}000001.by-wording`;
 const signature = '{"formatVersion":1,"author":null,"time":"2024-01-01T00:00:00.000Z"}\n';

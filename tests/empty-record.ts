@@ -1,5 +1,5 @@
 // The parts of a record with nothing in them, for tests to fill with what they are about.
-import type { ReadDocument } from '../schemas/pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import {
   type Attachment,
   type Attendance,
@@ -9,7 +9,7 @@ import {
   type MinutesRecord,
   schemaVersion,
   type Vote,
-} from '../schemas/record.ts';
+} from '#schemas/record.ts';
 
 const a4 = { width: 595, height: 842, rotation: 0 } as const;
 

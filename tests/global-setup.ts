@@ -4,10 +4,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { wakeThreadPoolRegularly } from '../pipeline/thread-pool.ts';
-import { isCurrent } from '../scripts/build-stamp.ts';
-import { bundle } from '../scripts/bundle.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { wakeThreadPoolRegularly } from '#pipeline/system/thread-pool.ts';
+import { isCurrent } from '#scripts/build-stamp.ts';
+import { bundle } from '#scripts/bundle.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -21,7 +21,7 @@ let runFolder: string | undefined;
 
 /** The recordings of warm/recorded-ocr.ts last until a dependency or the choice of language data changes. */
 function recordingsFolder(): string {
-  const inputs = ['package-lock.json', 'pipeline/ocr/engine/language-data.ts'];
+  const inputs = ['package-lock.json', 'pipeline/readers/ocr/engine/language-data.ts'];
   const version = hash('sha256', Buffer.concat(inputs.map((file) => fs.readFileSync(path.join(packageRoot, file)))));
   const folder = path.join(packageRoot, '.cache', 'ocr', version.slice(0, 12));
   fs.mkdirSync(folder, { recursive: true });

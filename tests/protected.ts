@@ -1,8 +1,8 @@
 // Stands in for the boundary in tests of what comes after it, whose records have nothing to inherit.
-import type { Protect, ProtectedStore } from '../pipeline/public/protected-store.ts';
-import { requireAppliedMasks } from '../pipeline/store/edits/archive-masks.ts';
-import type { Store } from '../pipeline/store/objects/store.ts';
-import { listDocuments } from '../pipeline/store/records/repository.ts';
+import type { Protect, ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { requireAppliedMasks } from '#pipeline/store/edits/archive-masks.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { listDocuments } from '#pipeline/store/records/repository.ts';
 
 /** Counts every current record as checked and public by its wording, and those in `more`. */
 export async function assumeProtected(

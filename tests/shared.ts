@@ -1,6 +1,6 @@
 // The project's real minutes, for tests that are skipped without them.
 import fs from 'node:fs';
-import { configuredDataFolder, dataFolder, requireData } from '../evaluation/data-folder.ts';
+import { configuredDataFolder, dataFolder, requireData } from '#evaluation/data-folder.ts';
 
 export const shared = dataFolder();
 

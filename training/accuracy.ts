@@ -3,11 +3,11 @@
 import os from 'node:os';
 import path from 'node:path';
 import { Option } from 'commander';
-import { cachedNetwork } from '../bench/cached-network.ts';
-import { buildCheckout, defaultCache } from '../bench/compare/builds.ts';
-import { openPageReader, type PageReader } from '../evaluation/read-pages.ts';
-import { portableConfiguration } from '../pipeline/config/configuration.ts';
-import { packageRoot } from '../pipeline/config/installation.ts';
+import { cachedNetwork } from '#bench/cached-network.ts';
+import { buildCheckout, defaultCache } from '#bench/compare/builds.ts';
+import { openPageReader, type PageReader } from '#evaluation/read-pages.ts';
+import { portableConfiguration } from '#pipeline/system/config/configuration.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { archiveFigures, benchmarkFigures, cityFigures } from './accuracy/archives.ts';
 import { expectationFigures } from './accuracy/expectations.ts';
 import {

@@ -3,19 +3,19 @@
 // The tagger knows the gold of its training minutes. For those, --rules compares with the rules alone.
 import { writeFile } from 'node:fs/promises';
 import { parseArgs } from 'node:util';
-import { maxFactsPerDocument, type Sample } from '../evaluation/calibration/fit.ts';
-import { calibrationReport } from '../evaluation/calibration/report.ts';
-import { compareRecord } from '../evaluation/comparison.ts';
-import { readGold } from '../evaluation/gold-set.ts';
-import { exitOnBadInput } from '../evaluation/script-errors.ts';
-import { minSimilarity, tokenF1 } from '../evaluation/wording.ts';
-import { agreements } from '../extractors/assemble/agreement.ts';
-import type { AgreementCounts } from '../extractors/confidence/agreement.ts';
-import { factGroups } from '../extractors/confidence/confidence.ts';
-import { meanOf } from '../extractors/confidence/features.ts';
-import { disputesOf } from '../extractors/validation/disputes/disputes.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { openStore } from '../pipeline/store/objects/address.ts';
+import { maxFactsPerDocument, type Sample } from '#evaluation/calibration/fit.ts';
+import { calibrationReport } from '#evaluation/calibration/report.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { readGold } from '#evaluation/gold-set.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { minSimilarity, tokenF1 } from '#evaluation/wording.ts';
+import { agreements } from '#extractors/assemble/agreement.ts';
+import type { AgreementCounts } from '#extractors/confidence/agreement.ts';
+import { factGroups } from '#extractors/confidence/confidence.ts';
+import { meanOf } from '#extractors/confidence/features.ts';
+import { disputesOf } from '#extractors/validation/disputes/disputes.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { extractAnswered } from './data/answered.ts';
 import { markdownTable } from './score-table.ts';
 

@@ -1,10 +1,10 @@
 // Fits the trees that give each sum of money its kind.
-import { overlap } from '../extractors/annotations/spans.ts';
-import type { Features } from '../extractors/confidence/features.ts';
-import type { Tagging } from '../extractors/tagger/decode/choice.ts';
-import type { Labels } from '../extractors/tagger/labels.ts';
-import { described, type RescoredKind, rescoredKinds } from '../extractors/tagger/rescore/rescore.ts';
-import { baseScore, type Forest } from '../extractors/tagger/rescore/trees.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import type { Features } from '#extractors/confidence/features.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import type { Labels } from '#extractors/tagger/labels.ts';
+import { described, type RescoredKind, rescoredKinds } from '#extractors/tagger/rescore/rescore.ts';
+import { baseScore, type Forest } from '#extractors/tagger/rescore/trees.ts';
 import { fitForests } from './forests.ts';
 
 /** Its headings and decisions are rescored. */

@@ -1,16 +1,16 @@
 // Scores the teachers on the organisations that they did not train on, and calibrates confidences there.
-import { calibrate, type Sample } from '../evaluation/calibration/fit.ts';
-import { calibrationReport } from '../evaluation/calibration/report.ts';
-import { compareRecord } from '../evaluation/comparison.ts';
-import { sum, type Tallies } from '../evaluation/tally.ts';
-import { annotateFound } from '../extractors/annotators/annotators.ts';
-import { resolveWithoutHistory } from '../extractors/annotators/without-history.ts';
-import { assemble } from '../extractors/assemble/assemble.ts';
-import type { MinutesFacts } from '../extractors/assemble/facts.ts';
-import { type CalibrationTable, identityTable } from '../extractors/confidence/confidence.ts';
-import { withheldItems } from '../extractors/privacy/closures/withheld.ts';
-import { validate } from '../extractors/validation/validate.ts';
-import type { MinutesRecord } from '../schemas/record.ts';
+import { calibrate, type Sample } from '#evaluation/calibration/fit.ts';
+import { calibrationReport } from '#evaluation/calibration/report.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { sum, type Tallies } from '#evaluation/tally.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { resolveWithoutHistory } from '#extractors/annotators/without-history.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { type CalibrationTable, identityTable } from '#extractors/confidence/confidence.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { validate } from '#extractors/validation/validate.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { HeldOut } from './held-out.ts';
 import { markdownTable, points, scoreTable } from './score-table.ts';
 

@@ -1,10 +1,10 @@
 // Writes the features and labels of each training document for the Python trainer. The product's own code makes them.
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { overlapIndex } from '../extractors/annotations/spans.ts';
-import type { Segmented } from '../extractors/outline/model.ts';
-import { moneyIn } from '../extractors/parse/amounts/amounts.ts';
-import { bagNames, featureHash } from '../extractors/tagger/features/bags.ts';
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { bagNames, featureHash } from '#extractors/tagger/features/bags.ts';
 import {
   type Attribute,
   attributeNames,
@@ -14,9 +14,9 @@ import {
   type Labels,
   roles,
   scoresPerToken,
-} from '../extractors/tagger/labels.ts';
-import { tokenRange, windowsOf } from '../extractors/tagger/windows.ts';
-import { extractRuleFacts } from '../pipeline/workers/extract-pages.ts';
+} from '#extractors/tagger/labels.ts';
+import { tokenRange, windowsOf } from '#extractors/tagger/windows.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
 import type { TrainingDocument } from './data/corpus.ts';
 
 export const outputLayout = {

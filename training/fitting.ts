@@ -1,12 +1,12 @@
 // Fits the trees and the confidences to what the teachers predict, and prints their cross-validation.
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import { moneyIn } from '../extractors/parse/amounts/amounts.ts';
-import type { Tagging } from '../extractors/tagger/decode/choice.ts';
-import { rescoredRoles, rescoreRole } from '../extractors/tagger/rescore/rescore.ts';
-import { score } from '../pipeline/stages/tag.ts';
-import type { Network } from '../pipeline/tagger/network.ts';
-import { extractRuleFacts } from '../pipeline/workers/extract-pages.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { rescoredRoles, rescoreRole } from '#extractors/tagger/rescore/rescore.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { score } from '#pipeline/stages/tag.ts';
+import type { Network } from '#pipeline/stages/tagger/network.ts';
 import { fitKinds, type LabelledTagging } from './amount-kinds.ts';
 import { crossValidate } from './cross-validation.ts';
 import type { TrainingDocument } from './data/corpus.ts';

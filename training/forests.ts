@@ -2,9 +2,9 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import * as z from 'zod';
-import type { Features } from '../extractors/confidence/features.ts';
-import { rescoredKinds, rescoredRoles } from '../extractors/tagger/rescore/rescore.ts';
-import type { Forest, Tree } from '../extractors/tagger/rescore/trees.ts';
+import type { Features } from '#extractors/confidence/features.ts';
+import { rescoredKinds, rescoredRoles } from '#extractors/tagger/rescore/rescore.ts';
+import type { Forest, Tree } from '#extractors/tagger/rescore/trees.ts';
 import { runPython } from './python.ts';
 
 const tree: z.ZodType<Tree> = z.lazy(() => z.union([z.number(), z.tuple([z.int(), z.number(), tree, tree])]));

@@ -1,12 +1,12 @@
 // Tags each document of a fold with the teacher that did not train on it.
 
-import type { Tagger } from '../extractors/annotators/without-history.ts';
-import type { Annotated } from '../extractors/assemble/draft.ts';
-import type { Candidate } from '../extractors/tagger/decode/candidates.ts';
-import type { Labels } from '../extractors/tagger/labels.ts';
-import { score } from '../pipeline/stages/tag.ts';
-import type { Network } from '../pipeline/tagger/network.ts';
-import { extractRuleFacts } from '../pipeline/workers/extract-pages.ts';
+import type { Tagger } from '#extractors/annotators/without-history.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import type { Labels } from '#extractors/tagger/labels.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { score } from '#pipeline/stages/tag.ts';
+import type { Network } from '#pipeline/stages/tagger/network.ts';
 import type { TrainingDocument } from './data/corpus.ts';
 
 export interface HeldOut {

@@ -1,12 +1,12 @@
 // Writes and reads a trained model: the network, its trees and its confidences.
 import fs from 'node:fs';
 import path from 'node:path';
-import { type CalibrationTable, calibrationTable, committedTable } from '../extractors/confidence/confidence.ts';
+import { type CalibrationTable, calibrationTable, committedTable } from '#extractors/confidence/confidence.ts';
+import { readModelFiles } from '#pipeline/stages/tagger/model-files.ts';
+import { type Network, openNetwork } from '#pipeline/stages/tagger/network.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import installedForests from '../extractors/tagger/rescore/forests.json' with { type: 'json' };
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
-import { readModelFiles } from '../pipeline/tagger/model-files.ts';
-import { type Network, openNetwork } from '../pipeline/tagger/network.ts';
 import { allForests } from './forests.ts';
 
 export interface Fitted {

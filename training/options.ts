@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
-import { configuredDataFolder, defaultDataFolder, requireData } from '../evaluation/data-folder.ts';
-import { packageRoot } from '../pipeline/config/installation.ts';
-import { MinutebookError } from '../pipeline/errors.ts';
+import { configuredDataFolder, defaultDataFolder, requireData } from '#evaluation/data-folder.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export interface Folders {
   readonly data: string;

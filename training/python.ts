@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
-import { MinutebookError } from '../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 /** glibc would return each freed tensor to the system and fault it in again. */
 const allocator = { MALLOC_TRIM_THRESHOLD_: '4000000000', MALLOC_MMAP_THRESHOLD_: '1000000000' };

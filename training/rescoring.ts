@@ -1,11 +1,11 @@
 // Fits the trees that rescore candidates, on what the teachers predict for documents that they did not train on.
-import { minSimilarity } from '../evaluation/wording.ts';
-import { overlap, spanDice } from '../extractors/annotations/spans.ts';
-import type { Candidate } from '../extractors/tagger/decode/candidates.ts';
-import type { Tagging } from '../extractors/tagger/decode/choice.ts';
-import type { Labels } from '../extractors/tagger/labels.ts';
-import { described, type RescoredRole, rescoredRoles, rescoreRole } from '../extractors/tagger/rescore/rescore.ts';
-import { baseScore, type Forest } from '../extractors/tagger/rescore/trees.ts';
+import { minSimilarity } from '#evaluation/wording.ts';
+import { overlap, spanDice } from '#extractors/annotations/spans.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import type { Labels } from '#extractors/tagger/labels.ts';
+import { described, type RescoredRole, rescoredRoles, rescoreRole } from '#extractors/tagger/rescore/rescore.ts';
+import { baseScore, type Forest } from '#extractors/tagger/rescore/trees.ts';
 import { fitForests } from './forests.ts';
 import type { HeldOut } from './held-out.ts';
 

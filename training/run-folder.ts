@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { MinutebookError } from '../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { TrainingDocument } from './data/corpus.ts';
 
 /** Throws `bad_args` if the folder holds a run on other documents or labels. */

@@ -1,5 +1,5 @@
 // Formats the scores of several systems as a Markdown table.
-import { f1, type Group, overall, overallGroups, type Tallies } from '../evaluation/tally.ts';
+import { f1, type Group, overall, overallGroups, type Tallies } from '#evaluation/tally.ts';
 
 const columns: readonly Group[] = [...overallGroups, 'decisions.found', 'decisions.found.outcome', 'attendance.role'];
 

@@ -1,11 +1,11 @@
 // Opens the Archive for a command, and reports on standard error what it does by itself.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { Archive } from '../../operations/archive/archive.ts';
-import type { TimedUpdate } from '../../operations/archive/context.ts';
-import type { ArchiveOptions } from '../../operations/archive/options.ts';
-import type { HooksOf, InputOf, ResultOf, TaskName } from '../../operations/tasks/registry.ts';
-import { dueText } from '../../operations/upgrade/due.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import type { TimedUpdate } from '#operations/archive/context.ts';
+import type { ArchiveOptions } from '#operations/archive/options.ts';
+import type { HooksOf, InputOf, ResultOf, TaskName } from '#operations/tasks/registry.ts';
+import { dueText } from '#operations/upgrade/due.ts';
 import { failIfLacking, rereadingProgress } from './lacking.ts';
 import { inheritanceLines } from './masks/inheritance.ts';
 import { withCatalogueProgress } from './progress/catalogue-progress.ts';
@@ -22,7 +22,7 @@ interface StoreOptions {
 
 /** Takes `--store`, `--catalogue`, `--no-update` and `--jobs` from the command. Use it with `await using`. */
 export async function archiveOf(command: Command, own: Omit<ArchiveOptions, 'store'> = {}): Promise<Archive> {
-  const { openArchive } = await import('../../operations/archive/archive.ts');
+  const { openArchive } = await import('#operations/archive/archive.ts');
   const { store, catalogue, update } = command.optsWithGlobals<StoreOptions>();
   const settings = settingsOf(command);
   let told: string | undefined;
@@ -63,7 +63,7 @@ export function runEdit<Name extends TaskName>(
 }
 
 export async function archiveWithoutStore(command: Command): Promise<Archive> {
-  const { openArchiveWithoutStore } = await import('../../operations/archive/archive.ts');
+  const { openArchiveWithoutStore } = await import('#operations/archive/archive.ts');
   const settings = settingsOf(command);
   return openArchiveWithoutStore({
     jobs: settings.jobs,

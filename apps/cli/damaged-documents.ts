@@ -1,8 +1,8 @@
 // Reports the damaged documents that a task has left out, and sets the exit code.
 
 import type { Command } from 'commander';
-import type { DamagedDocument } from '../../operations/tasks/documents/damaged.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import type { DamagedDocument } from '#operations/tasks/documents/pages.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { reportSkipped } from './labelled-pages.ts';
 import { settingsOf } from './settings.ts';
 

@@ -1,9 +1,9 @@
 // Results of `extract` onto standard output in the order of the input, or into files.
 import { once } from 'node:events';
-import { asImported } from '../../pipeline/formats/source.ts';
-import type { Source } from '../../pipeline/intake/files/listing.ts';
-import type { Outcome } from '../../pipeline/workers/outcome.ts';
-import { deliveredMeetings, type Result } from '../../pipeline/workers/result.ts';
+import type { Source } from '#pipeline/jobs/intake/files/listing.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import { deliveredMeetings, type Result } from '#pipeline/jobs/workers/result.ts';
+import { asImported } from '#pipeline/readers/formats/source.ts';
 import { writeBelow } from './out-folder.ts';
 import { targetsOf } from './targets.ts';
 

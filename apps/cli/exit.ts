@@ -1,10 +1,10 @@
 // Errors and outcomes into exit codes and sentences: the one place where they are translated for the command line.
 import { CommanderError } from 'commander';
 import pc from 'picocolors';
-import { errorTable } from '../../pipeline/errors.ts';
-import { type Fault, faultOf } from '../../pipeline/faults.ts';
-import { isUnreadWordFile, type Skipped } from '../../pipeline/formats/source.ts';
-import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import { isUnreadWordFile, type Skipped } from '#pipeline/readers/formats/source.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import { type Fault, faultOf } from '#pipeline/system/faults.ts';
 import { notice, printable } from './terminal.ts';
 
 /** Tells the user what went wrong and what to do, and gives the exit code of the error table. */

@@ -1,5 +1,5 @@
 // Ctrl-C and SIGTERM into an aborted signal: the first asks to stop in good order, the second stops at once.
-import { type StopSignal, stopExitCodes, stopSignals } from '../../pipeline/stop-signals.ts';
+import { type StopSignal, stopExitCodes, stopSignals } from '#pipeline/system/stop-signals.ts';
 import { notice } from './terminal.ts';
 
 /**

@@ -1,10 +1,10 @@
 // Reads the PDFs of gold records for `learn` and `evaluate --learn`. A bad file is reported and the others go on.
 
-import { openPageReader } from '../../evaluation/read-pages.ts';
-import type { PagesOf } from '../../learning/series.ts';
-import type { Configuration } from '../../pipeline/config/configuration.ts';
-import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
-import { faultOf } from '../../pipeline/faults.ts';
+import { openPageReader } from '#evaluation/read-pages.ts';
+import type { PagesOf } from '#learning/series.ts';
+import type { Configuration } from '#pipeline/system/config/configuration.ts';
+import { errorTable, MinutebookError } from '#pipeline/system/errors.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
 import { tell } from './exit.ts';
 import { listenForInterruption } from './interruption.ts';
 import type { Settings } from './settings.ts';

@@ -1,8 +1,8 @@
 // Tells what a public output lacks or waits for.
 import pc from 'picocolors';
-import type { OnReadAgain } from '../../catalogue/protection/read-again.ts';
-import { errorTable } from '../../pipeline/errors.ts';
-import { lackingText } from '../../pipeline/public/unanswered.ts';
+import type { OnReadAgain } from '#catalogue/protection/read-again.ts';
+import { lackingText } from '#pipeline/public/unanswered.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 import { type Counting, startCounting } from './progress/counting.ts';
 import type { Settings } from './settings.ts';
 import { counted, notice } from './terminal.ts';

@@ -5,9 +5,9 @@ import module from 'node:module';
 import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { packageRoot, programPath } from '../../pipeline/config/installation.ts';
-import { runtimeAdvice, runtimePath } from '../../pipeline/config/runtime.ts';
-import { stopSignals } from '../../pipeline/stop-signals.ts';
+import { packageRoot, programPath } from '#pipeline/system/config/installation.ts';
+import { runtimeAdvice, runtimePath } from '#pipeline/system/config/runtime.ts';
+import { stopSignals } from '#pipeline/system/stop-signals.ts';
 
 function fail(message: string): never {
   process.stderr.write(`${message}\n`);

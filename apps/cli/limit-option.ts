@@ -1,6 +1,6 @@
 // The repeatable `--limit NAME=VALUE` option of the commands that process PDFs.
 import { InvalidArgumentError, Option } from 'commander';
-import { resolveLimits } from '../../pipeline/config/limit-overrides.ts';
+import { resolveLimits } from '#pipeline/system/config/limit-overrides.ts';
 
 export const limitOption = (): Option =>
   new Option(

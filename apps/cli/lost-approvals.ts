@@ -1,5 +1,5 @@
 // Tells the user which documents are no longer approved for publication after they were extracted again.
-import type { LostApproval } from '../../operations/runs/approvals.ts';
+import type { LostApproval } from '#operations/runs/approvals.ts';
 import { notices, oneLine } from './terminal.ts';
 import { shownDigits } from './views/report-view.ts';
 

@@ -1,5 +1,5 @@
 // Runs the command line.
-import { wakeThreadPoolRegularly } from '../../pipeline/thread-pool.ts';
+import { wakeThreadPoolRegularly } from '#pipeline/system/thread-pool.ts';
 import { runCommandLine } from './run.ts';
 
 /** A reader of our output that goes away (`minutebook show x | head`) is no error. */

@@ -1,8 +1,8 @@
 // Downloads the OCR models in a terminal, and offers that when an import meets its first scan.
 import { Presets, SingleBar } from 'cli-progress';
-import { modelsFolder } from '../../pipeline/config/ocr-models/installed.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { downloadBytes, downloadModels } from '../../sources/ocr-models.ts';
+import { modelsFolder } from '#pipeline/system/config/ocr-models/installed.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { downloadBytes, downloadModels } from '#sources/ocr-models.ts';
 import { agrees } from './intake/question.ts';
 import type { Settings } from './settings.ts';
 import { notice, printable } from './terminal.ts';
@@ -23,7 +23,7 @@ export async function offerModels(settings: Settings, signal: AbortSignal): Prom
   try {
     if (await agrees(`Download them now (${megabytes(downloadBytes)} MB)?`, signal)) {
       await downloadWithProgress(modelsFolder(), settings, signal);
-      const { checkPaddleModels } = await import('../../pipeline/workers/self-test.ts');
+      const { checkPaddleModels } = await import('#pipeline/jobs/workers/self-test.ts');
       await checkPaddleModels();
       return;
     }

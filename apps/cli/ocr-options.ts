@@ -1,11 +1,11 @@
 // The OCR options, and the configuration that they give.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type Configuration, type OcrEngine, ocrEngines } from '../../pipeline/config/configuration.ts';
-import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
-import { nativeVersion } from '../../pipeline/config/native-ocr-version.ts';
-import { type OcrLanguage, ocrLanguage } from '../../pipeline/config/ocr-languages.ts';
-import { hasUsableModels } from '../../pipeline/config/ocr-models/engine-choice.ts';
-import { resolveConfiguration } from '../../pipeline/config/options.ts';
+import { type Configuration, type OcrEngine, ocrEngines } from '#pipeline/system/config/configuration.ts';
+import type { LimitOverrides } from '#pipeline/system/config/limit-overrides.ts';
+import { nativeVersion } from '#pipeline/system/config/native-ocr-version.ts';
+import { type OcrLanguage, ocrLanguage } from '#pipeline/system/config/ocr-languages.ts';
+import { hasUsableModels } from '#pipeline/system/config/ocr-models/engine-choice.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
 import { limitOption } from './limit-option.ts';
 
 export interface OcrOptions {

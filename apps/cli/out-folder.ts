@@ -3,9 +3,9 @@
 import { randomBytes } from 'node:crypto';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { ensureFolder } from '../../pipeline/local-paths.ts';
-import { statUnlinked } from '../../pipeline/store/objects/links.ts';
-import { outputFault } from '../../pipeline/system-errors.ts';
+import { statUnlinked } from '#pipeline/store/objects/links.ts';
+import { ensureFolder } from '#pipeline/system/local-paths.ts';
+import { outputFault } from '#pipeline/system/system-errors.ts';
 
 /**
  * Writes `content` to `relative` below `folder`, in the place of what an earlier run wrote there.

@@ -1,7 +1,7 @@
 // The command line: all commands and what they share. `run.ts` runs it; `reference.ts` writes it into the docs.
 import { Command } from 'commander';
+import { errorTable } from '#pipeline/system/errors.ts';
 import packageFile from '../../package.json' with { type: 'json' };
-import { errorTable } from '../../pipeline/errors.ts';
 import { addExamples } from './examples.ts';
 import { addSettings } from './settings.ts';
 

@@ -1,7 +1,7 @@
 // Outcomes as they come into a progress bar on a terminal, or into plain lines elsewhere. All on standard error.
 import { Presets, SingleBar } from 'cli-progress';
 import pc from 'picocolors';
-import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
 import type { Settings } from './settings.ts';
 import { counted, notice, oneLine } from './terminal.ts';
 

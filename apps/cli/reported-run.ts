@@ -1,11 +1,11 @@
 // Shows a run over many documents: its progress, its report and its exit code.
 
-import type { Archive } from '../../operations/archive/archive.ts';
-import type { ModelHooks } from '../../operations/runs/model.ts';
-import type { RunHooks } from '../../operations/runs/run.ts';
-import type { Call } from '../../operations/tasks/task.ts';
-import { errorTable } from '../../pipeline/errors.ts';
-import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import type { ModelHooks } from '#operations/runs/model.ts';
+import type { RunHooks } from '#operations/runs/run.ts';
+import type { Call } from '#operations/tasks/task.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import type { ModelChoice } from '#schemas/assist/model-choice.ts';
 import { modelProgress } from './assist/progress.ts';
 import { exitCodeOfAssist } from './assist/report.ts';
 import { commandText } from './check-up/view.ts';

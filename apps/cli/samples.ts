@@ -2,8 +2,8 @@
 import { glob, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { zipSync } from 'fflate';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 /** Has one folder per sample. */
 export const samplesFolder: string = path.join(packageRoot, 'fixtures', 'golden');

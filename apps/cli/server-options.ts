@@ -1,8 +1,8 @@
 // What the commands `serve` and `review` share.
 
 import { type Command, Option } from 'commander';
-import { choiceOf, type ModelOptions, requireModel } from '../../assist/endpoint/settings.ts';
-import { stopSignals } from '../../pipeline/stop-signals.ts';
+import { choiceOf, type ModelOptions, requireModel } from '#assist/endpoint/settings.ts';
+import { stopSignals } from '#pipeline/system/stop-signals.ts';
 import type { ServeOptions } from '../server/serve.ts';
 import { addModelOptions, choiceOptions } from './assist/options.ts';
 import { wholeNumber } from './options.ts';

@@ -1,7 +1,7 @@
 // Listed files into the names of what is written for each: the folders of the input are the folders of the output.
 
-import type { Source } from '../../pipeline/intake/files/listing.ts';
-import { windowsName } from '../../pipeline/local-paths.ts';
+import type { Source } from '#pipeline/jobs/intake/files/listing.ts';
+import { windowsName } from '#pipeline/system/local-paths.ts';
 
 /**
  * A name without extension for each source, below the output folder and with `/` between folders. Where two would meet

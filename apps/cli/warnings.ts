@@ -1,5 +1,5 @@
 // Prints the warnings of a task on standard error.
-import type { Warning } from '../../operations/tasks/warning.ts';
+import type { Warning } from '#operations/tasks/warning.ts';
 import type { Settings } from './settings.ts';
 import { notices, printable } from './terminal.ts';
 

@@ -1,8 +1,8 @@
 // Sends library calls to a host process. The caller may be on Node.js 20, and SQLite never blocks its event loop.
-import { programPath } from '../../pipeline/config/installation.ts';
-import { runtimeAdvice, runtimePath } from '../../pipeline/config/runtime.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { type Child, type ChildOptions, forkChild } from '../../pipeline/processes/parent.ts';
+import { programPath } from '#pipeline/system/config/installation.ts';
+import { runtimeAdvice, runtimePath } from '#pipeline/system/config/runtime.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type Child, type ChildOptions, forkChild } from '#pipeline/system/processes/parent.ts';
 import { gracePeriod, type HostMethods, type Progress, type Results } from './methods.ts';
 
 interface CallOptions {

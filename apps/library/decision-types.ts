@@ -1,8 +1,8 @@
 // The types of the library's `archive.decisions()` and `archive.spending()`.
-import type { CountKey, DecisionFilters, DecisionSelection } from '../../catalogue/decisions/options.ts';
+import type { CountKey, DecisionFilters, DecisionSelection } from '#catalogue/decisions/options.ts';
 
-export type { PayeeTotal, SpendingYears } from '../../catalogue/browse/spending-schema.ts';
-export type { DecisionPage, ListedDecision } from '../../catalogue/decisions/schema.ts';
+export type { PayeeTotal, SpendingYears } from '#catalogue/browse/spending-schema.ts';
+export type { DecisionPage, ListedDecision } from '#catalogue/decisions/schema.ts';
 
 export interface DecisionOptions extends Readonly<DecisionFilters> {
   /** Default `newest`. */

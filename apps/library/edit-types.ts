@@ -1,10 +1,10 @@
 // The public types of the library's calls that edit an archive, and of those that list what can be edited.
 
-import type { CheckUp } from '../../catalogue/check-up/schema.ts';
-import type { CorrectionState, Edit } from '../../schemas/edits/correction.ts';
-import type { ArchiveMask, ArchiveMaskUpdate, DoubtfulMatch, MaskSuggestion } from '../../schemas/edits/masks.ts';
-import type { Supplied } from '../../schemas/edits/supplied.ts';
-import type { ErrorCode } from '../../schemas/failure.ts';
+import type { CheckUp } from '#catalogue/check-up/schema.ts';
+import type { CorrectionState, Edit } from '#schemas/edits/correction.ts';
+import type { ArchiveMask, ArchiveMaskUpdate, DoubtfulMatch, MaskSuggestion } from '#schemas/edits/masks.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
+import type { ErrorCode } from '#schemas/failure.ts';
 
 export interface Authored {
   /** Default: the user name. */

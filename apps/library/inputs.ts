@@ -3,10 +3,10 @@ import { hash } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { types } from 'node:util';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { headBytes, imageFormat } from '../../pipeline/formats/file-kind.ts';
-import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
-import { isWebAddress } from '../../sources/web/address.ts';
+import { headBytes, imageFormat } from '#pipeline/readers/formats/file-kind.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
+import { isWebAddress } from '#sources/web/address.ts';
 import { absolutePath } from './paths.ts';
 import type { ImportInput } from './types.ts';
 

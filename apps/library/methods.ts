@@ -1,12 +1,12 @@
 // The methods that the library's host process offers to the client in the caller's process.
 
-import type { Change, FailureChange } from '../../exports/changes/entry.ts';
-import type { ChangePage } from '../../exports/changes/feed.ts';
-import type { PublishReport } from '../../exports/site/options.ts';
-import type { CallContext } from '../../pipeline/processes/protocol.ts';
-import type { AnswerReport } from '../../schemas/edits/publication-answer.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
-import type { FoundDocuments } from '../../schemas/web.ts';
+import type { Change, FailureChange } from '#exports/changes/entry.ts';
+import type { ChangePage } from '#exports/changes/feed.ts';
+import type { PublishReport } from '#exports/site/options.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
+import type { AnswerReport } from '#schemas/edits/publication-answer.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import type { FoundDocuments } from '#schemas/web.ts';
 import type { DecisionPage, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { AnswerProgress, CitedAnswer, ModelReport } from './model-types.ts';

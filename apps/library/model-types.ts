@@ -1,6 +1,6 @@
 // The library's public types for the language model. See docs/assist.md.
 
-import type { AnswerProgress, CitedAnswer } from '../../schemas/assist/answer.ts';
+import type { AnswerProgress, CitedAnswer } from '#schemas/assist/answer.ts';
 
 export type { AnswerProgress, CitedAnswer };
 

@@ -1,9 +1,9 @@
 // The library's public types for search.
-import type { DecisionSummary, OtherVote } from '../../schemas/decision-summary.ts';
-import type { Box } from '../../schemas/pages.ts';
-import type { DecisionKind, Outcome } from '../../schemas/record.ts';
+import type { DecisionSummary, OtherVote } from '#schemas/decision-summary.ts';
+import type { Box } from '#schemas/pages.ts';
+import type { DecisionKind, Outcome } from '#schemas/record.ts';
 
-export type { Comparison } from '../../catalogue/browse/comparison-schema.ts';
+export type { Comparison } from '#catalogue/browse/comparison-schema.ts';
 
 export interface SearchOptions {
   readonly body?: string;

@@ -1,8 +1,8 @@
 // The library's public types for the tasks on a whole store. Their options are those of the commands of the same names.
 
-import type { ExportSummary } from '../../exports/summary.ts';
-import type { LeftOutCounts } from '../../pipeline/public/left-out.ts';
-import type { ErrorCode } from '../../schemas/failure.ts';
+import type { ExportSummary } from '#exports/summary.ts';
+import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
+import type { ErrorCode } from '#schemas/failure.ts';
 
 /** Something to know about a call that has succeeded. */
 export interface Warning {

@@ -1,14 +1,14 @@
 // The public types of the library. They are written out so that an internal change cannot alter the API unnoticed.
 
-import type { Change, FailureChange } from '../../exports/changes/entry.ts';
-import type { PublishReport, SiteOptions } from '../../exports/site/options.ts';
-import type { LimitOverrides } from '../../pipeline/config/limit-overrides.ts';
-import type { OcrLanguage } from '../../pipeline/config/ocr-languages.ts';
-import type { AnswerReport, AnswerRequest, StricterFile } from '../../schemas/edits/publication-answer.ts';
-import type { ErrorCode } from '../../schemas/failure.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
-import type { Grade, MinutesRecord } from '../../schemas/record.ts';
-import type { FailedDownload, FoundDocuments, SourceFilters } from '../../schemas/web.ts';
+import type { Change, FailureChange } from '#exports/changes/entry.ts';
+import type { PublishReport, SiteOptions } from '#exports/site/options.ts';
+import type { LimitOverrides } from '#pipeline/system/config/limit-overrides.ts';
+import type { OcrLanguage } from '#pipeline/system/config/ocr-languages.ts';
+import type { AnswerReport, AnswerRequest, StricterFile } from '#schemas/edits/publication-answer.ts';
+import type { ErrorCode } from '#schemas/failure.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import type { Grade, MinutesRecord } from '#schemas/record.ts';
+import type { FailedDownload, FoundDocuments, SourceFilters } from '#schemas/web.ts';
 import type { DecisionOptions, DecisionPage, SpendingOptions, SpendingYears } from './decision-types.ts';
 import type { ArchiveEditing } from './edit-types.ts';
 import type { AskOptions, CitedAnswer, ModelOptions, ModelReport } from './model-types.ts';

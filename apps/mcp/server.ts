@@ -2,15 +2,14 @@
 import { finished } from 'node:stream';
 import { type CallToolResult, McpServer } from '@modelcontextprotocol/server';
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
-import { type Archive, openArchive } from '../../operations/archive/archive.ts';
-import { wrongFolderAdvice } from '../../operations/tasks/citations/tool.ts';
-import { guidance, toolName, tools } from '../../operations/tasks/citations/tools.ts';
+import { type Archive, openArchive } from '#operations/archive/archive.ts';
+import { guidance, toolName, tools, wrongFolderAdvice } from '#operations/tasks/citations/tools.ts';
+import { type Lacking, lackingText } from '#pipeline/public/unanswered.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import { errorTable, MinutebookError } from '#pipeline/system/errors.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
+import { stopSignals } from '#pipeline/system/stop-signals.ts';
 import packageFile from '../../package.json' with { type: 'json' };
-import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
-import { faultOf } from '../../pipeline/faults.ts';
-import { type Lacking, lackingText } from '../../pipeline/public/unanswered.ts';
-import { stopSignals } from '../../pipeline/stop-signals.ts';
-import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
 import { notice, oneLine } from '../cli/terminal.ts';
 
 const publicNote = `This is the public view: what is not public is left out. Do not guess at it, or at masked text.

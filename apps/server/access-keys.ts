@@ -5,9 +5,9 @@
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import * as z from 'zod';
-import { decodeEditedText } from '../../pipeline/config/edited-json.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { errnoOf } from '../../pipeline/system-errors.ts';
+import { decodeEditedText } from '#pipeline/system/config/edited-json.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 
 /** docs/operating.md lists what each allows. `review` includes `read`. */
 export const scopes = ['read', 'public', 'write', 'review', 'events', 'metrics', 'admin'] as const;

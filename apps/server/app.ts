@@ -9,12 +9,12 @@ import type {
   RawServerDefault,
 } from 'fastify';
 import type { ZodTypeProvider } from 'fastify-type-provider-zod';
-import type { Archive } from '../../operations/archive/archive.ts';
-import type { Resources } from '../../operations/archive/context.ts';
-import type { ServiceOptions } from '../../operations/services/resources.ts';
-import type { Services } from '../../operations/services/services.ts';
-import type { Configuration } from '../../pipeline/config/configuration.ts';
-import type { ImportBucket } from '../../pipeline/intake/import-bucket.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import type { Resources } from '#operations/archive/context.ts';
+import type { ServiceOptions } from '#operations/services/resources.ts';
+import type { Services } from '#operations/services/services.ts';
+import type { ImportBucket } from '#pipeline/jobs/intake/import-bucket.ts';
+import type { Configuration } from '#pipeline/system/config/configuration.ts';
 import type { AccessKey } from './access-keys.ts';
 import type { ServerLimits } from './limits.ts';
 import type { PendingOffer } from './models-offer.ts';

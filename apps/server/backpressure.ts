@@ -1,6 +1,6 @@
 // Rejects uploads while the queue is too long or too many are in progress.
-import type { Intake } from '../../pipeline/intake/intake.ts';
-import { queueNames } from '../../pipeline/queue/jobs.ts';
+import type { Intake } from '#pipeline/jobs/intake/intake.ts';
+import { queueNames } from '#pipeline/jobs/queue/jobs.ts';
 import { HttpError } from './http-errors.ts';
 import type { ServerLimits } from './limits.ts';
 

@@ -1,7 +1,7 @@
 // Server-sent events for a batch: its status, each finished document, and its end.
 
-import type { BatchStatus } from '../../pipeline/intake/batch-status.ts';
-import type { WatchEvent } from '../../pipeline/queue/watch.ts';
+import type { BatchStatus } from '#pipeline/jobs/intake/batch-status.ts';
+import type { WatchEvent } from '#pipeline/jobs/queue/watch.ts';
 import type { ServerContext } from './app.ts';
 import { bufferEvents } from './event-buffer.ts';
 import { HttpError } from './http-errors.ts';

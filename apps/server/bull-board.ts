@@ -3,8 +3,8 @@ import { createBullBoard } from '@bull-board/api';
 import { BullMQAdapter } from '@bull-board/api/bullMQAdapter';
 import { FastifyAdapter } from '@bull-board/fastify';
 import { Queue } from 'bullmq';
-import { prefixOf, queueNames } from '../../pipeline/queue/jobs.ts';
-import { connectRedis } from '../../pipeline/queue/redis.ts';
+import { prefixOf, queueNames } from '#pipeline/jobs/queue/jobs.ts';
+import { connectRedis } from '#pipeline/jobs/queue/redis.ts';
 import type { App } from './app.ts';
 
 const basePath = '/admin/queues';

@@ -1,5 +1,5 @@
 // Parses the Range header of a request (RFC 9110, section 14).
-import type { ByteRange } from '../../pipeline/store/objects/store.ts';
+import type { ByteRange } from '#pipeline/store/objects/store.ts';
 
 /** Undefined means the whole file: the RFC lets a server ignore several ranges, other units and invalid syntax. */
 export function requestedRange(header: string | undefined, size: number): ByteRange | 'unsatisfiable' | undefined {

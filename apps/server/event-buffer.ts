@@ -1,6 +1,6 @@
 // Batches the events of the workers for one subscriber.
-import type { Intake } from '../../pipeline/intake/intake.ts';
-import type { WatchEvent } from '../../pipeline/queue/watch.ts';
+import type { Intake } from '#pipeline/jobs/intake/intake.ts';
+import type { WatchEvent } from '#pipeline/jobs/queue/watch.ts';
 
 export interface EventBuffer extends Disposable {
   /** The events since the last call. Waits up to `seconds` for the first, or until the server closes. */

@@ -1,8 +1,9 @@
 // The result of one submitted file, as the API reports it.
-import type { MinutebookError } from '../../pipeline/errors.ts';
-import { asValue } from '../../pipeline/intake/files/input-files.ts';
-import type { Intake } from '../../pipeline/intake/intake.ts';
-import { labelOf } from '../../pipeline/intake/upload.ts';
+
+import { asValue } from '#pipeline/jobs/intake/files/input-files.ts';
+import type { Intake } from '#pipeline/jobs/intake/intake.ts';
+import { labelOf } from '#pipeline/jobs/intake/upload.ts';
+import type { MinutebookError } from '#pipeline/system/errors.ts';
 import { problemFor } from './problems.ts';
 import type { FileResult } from './schemas.ts';
 

@@ -1,6 +1,6 @@
 // Error codes that only the server uses, each with its HTTP status and advice.
 //
-// Errors of documents, stores and queues are in `pipeline/errors.ts`.
+// Errors of documents, stores and queues are in `pipeline/system/errors.ts`.
 // The codes here have no exit code and never appear in a stored failure.
 
 interface HttpErrorRow {

@@ -1,7 +1,7 @@
 // The metadata that a request may give, as multipart fields or as JSON.
 import * as z from 'zod';
-import { type Cell, strictValues } from '../../pipeline/edits/metadata/values.ts';
-import type { Supplied } from '../../schemas/edits/supplied.ts';
+import { type Cell, strictValues } from '#pipeline/stages/edits/metadata/values.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
 
 export const dateOrder = z.enum(['dmy', 'mdy']);
 

@@ -1,6 +1,6 @@
 // Prometheus metrics of the queue and this server.
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from 'prom-client';
-import type { WatchEvent } from '../../pipeline/queue/watch.ts';
+import type { WatchEvent } from '#pipeline/jobs/queue/watch.ts';
 import type { ServerContext } from './app.ts';
 
 /** Seconds: from the fastest stage to the longest a document may take. */

@@ -1,7 +1,8 @@
 // Makes the scans that the app uploads wait until its user has downloaded or declined the OCR models.
-import { offerMilliseconds } from '../../pipeline/config/ocr-models/engine-choice.ts';
-import { hasPaddleModels } from '../../pipeline/config/ocr-models/installed.ts';
-import type { ModelsOffer } from '../../pipeline/workers/engine-offer.ts';
+
+import type { ModelsOffer } from '#pipeline/jobs/workers/engine-offer.ts';
+import { offerMilliseconds } from '#pipeline/system/config/ocr-models/engine-choice.ts';
+import { hasPaddleModels } from '#pipeline/system/config/ocr-models/installed.ts';
 
 export interface PendingOffer {
   readonly ask: ModelsOffer;

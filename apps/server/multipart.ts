@@ -1,11 +1,11 @@
 // Reads the parts of a multipart request, and the metadata among them.
 import type { Multipart, MultipartFile } from '@fastify/multipart';
 import type { FastifyRequest } from 'fastify';
-import { decodeEditedText, parseEditedJson } from '../../pipeline/config/edited-json.ts';
-import { sheetBytes } from '../../pipeline/edits/metadata/sheet.ts';
-import { isAccessHeader } from '../../pipeline/edits/metadata/vocabulary.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { MetadataPart } from '../../pipeline/intake/upload-metadata.ts';
+import type { MetadataPart } from '#pipeline/jobs/intake/upload-metadata.ts';
+import { sheetBytes } from '#pipeline/stages/edits/metadata/sheet.ts';
+import { isAccessHeader } from '#pipeline/stages/edits/metadata/vocabulary.ts';
+import { decodeEditedText, parseEditedJson } from '#pipeline/system/config/edited-json.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { dateOrder, givenValues, valuesFrom } from './metadata-values.ts';
 import type { UploadMonitor } from './upload-monitor.ts';
 

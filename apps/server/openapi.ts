@@ -2,9 +2,9 @@
 import swagger, { type SwaggerTransformObject } from '@fastify/swagger';
 import { createJsonSchemaTransform, createJsonSchemaTransformObject } from 'fastify-type-provider-zod';
 import * as z from 'zod';
+import { failure } from '#schemas/failure.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import packageFile from '../../package.json' with { type: 'json' };
-import { failure } from '../../schemas/failure.ts';
-import { minutesRecord } from '../../schemas/record.ts';
 import type { App } from './app.ts';
 import { problem } from './problems.ts';
 import { batchEvent, batchStatus, changePage, documentStatus, receipt, uploadResponse } from './schemas.ts';

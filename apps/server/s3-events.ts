@@ -1,6 +1,6 @@
 // Parses S3 event notifications as MinIO, Versity, Amazon SNS and Amazon EventBridge send them.
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 const name = z.string().max(1_024);
 const location = z.object({

@@ -1,14 +1,14 @@
 // The request and response schemas, from which validation and the OpenAPI document come.
 
 import * as z from 'zod';
-import { journalEntry } from '../../exports/changes/entry.ts';
-import { documentId } from '../../operations/tasks/documents/ids.ts';
-import { queueNames } from '../../pipeline/queue/jobs.ts';
-import { summary } from '../../pipeline/store/records/summary.ts';
-import { stricterFile } from '../../schemas/edits/publication-answer.ts';
-import { errorCode, failure } from '../../schemas/failure.ts';
-import { replacement } from '../../schemas/replacement.ts';
-import { returnedFile } from '../../schemas/returned-file.ts';
+import { journalEntry } from '#exports/changes/entry.ts';
+import { documentId } from '#operations/tasks/documents/stored.ts';
+import { queueNames } from '#pipeline/jobs/queue/jobs.ts';
+import { summary } from '#pipeline/store/records/summary.ts';
+import { stricterFile } from '#schemas/edits/publication-answer.ts';
+import { errorCode, failure } from '#schemas/failure.ts';
+import { replacement } from '#schemas/replacement.ts';
+import { returnedFile } from '#schemas/returned-file.ts';
 import { problem } from './problems.ts';
 
 /** No file system allows longer names. */

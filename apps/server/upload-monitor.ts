@@ -1,5 +1,5 @@
 // Rejects an upload that is too slow, too large or malformed.
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { HttpError } from './http-errors.ts';
 import type { ServerLimits } from './limits.ts';
 

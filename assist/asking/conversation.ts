@@ -1,18 +1,18 @@
 // Lets a model read the archive with tools for a few rounds, and checks its answer.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { coverageOf, type Scope } from '../../catalogue/citations/coverage.ts';
-import { select, sourceOf } from '../../catalogue/citations/facts.ts';
-import { withFullIds, withShortIds } from '../../catalogue/citations/ids.ts';
-import { findQuote } from '../../catalogue/citations/quotes.ts';
-import { findBody } from '../../catalogue/links/edits/subjects.ts';
-import { organizationField, organizationTest } from '../../catalogue/organizations.ts';
-import { portable } from '../../catalogue/portable.ts';
-import { keywordsOf } from '../../catalogue/search/questions.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { type AnswerProgress, type CitedAnswer, type Question, queryTools } from '../../schemas/assist/answer.ts';
-import type { Price } from '../../schemas/assist/model-choice.ts';
-import type { MissingMeeting } from '../../schemas/missing-meeting.ts';
+import { coverageOf, type Scope } from '#catalogue/citations/coverage.ts';
+import { select, sourceOf } from '#catalogue/citations/facts.ts';
+import { withFullIds, withShortIds } from '#catalogue/citations/ids.ts';
+import { findQuote } from '#catalogue/citations/quotes.ts';
+import { findBody } from '#catalogue/links/edits/subjects.ts';
+import { organizationField, organizationTest } from '#catalogue/organizations.ts';
+import { portable } from '#catalogue/portable.ts';
+import { keywordsOf } from '#catalogue/search/questions.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type AnswerProgress, type CitedAnswer, type Question, queryTools } from '#schemas/assist/answer.ts';
+import type { Price } from '#schemas/assist/model-choice.ts';
+import type { MissingMeeting } from '#schemas/missing-meeting.ts';
 import { costOf } from '../endpoint/budget.ts';
 import { type FailedReply, parseJson, type Reply } from '../endpoint/reply.ts';
 import type { Route } from '../endpoint/sender.ts';

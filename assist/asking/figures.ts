@@ -1,7 +1,7 @@
 // Compares the figures of a statement with those of its sources, however each of them writes a number.
 //
 //   $1.2 million = 1,200,000 = 1,2 mio. dollars      ≠ $1.2 billion, €1.2 million, 1.2, 1.2%
-import { lexicons } from '../../extractors/languages/languages.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
 
 export interface Figure {
   /** Multiplied by its magnitude, and without its sign. */

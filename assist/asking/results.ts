@@ -1,5 +1,5 @@
 // Reads the reply of a query that a statement cites: whether the statement reports it, and which rows to show.
-import type { QueryCitation } from '../../schemas/assist/answer.ts';
+import type { QueryCitation } from '#schemas/assist/answer.ts';
 import { type Figure, figuresIn, isAmong, rounded } from './figures.ts';
 
 /** A call that the user can run again, with the reply that the model saw. */

@@ -1,6 +1,6 @@
 // Checks a model's statements against the minutes, and keeps those that have support.
-import type { FoundQuote } from '../../catalogue/citations/quotes.ts';
-import type { Statement } from '../../schemas/assist/answer.ts';
+import type { FoundQuote } from '#catalogue/citations/quotes.ts';
+import type { Statement } from '#schemas/assist/answer.ts';
 import { type Figure, figuresIn, isAmong, rounded, unknownFigures } from './figures.ts';
 import type { Claim } from './request.ts';
 import { citationOf, type Query, reports, resultFigures } from './results.ts';

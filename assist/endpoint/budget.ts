@@ -1,6 +1,6 @@
 // Counts the requests and tokens of a run, and admits a request only if the most that it can cost is left.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ModelChoice, Price } from '../../schemas/assist/model-choice.ts';
+import type { ModelChoice, Price } from '#schemas/assist/model-choice.ts';
 import type { Tokens } from '../reading/request.ts';
 
 export interface Usage {

@@ -1,5 +1,5 @@
 // Sends requests to the configured endpoint with its key, through the proxy if there is one, and to no other address.
-import { proxyDispatcher } from '../../pipeline/proxy.ts';
+import { proxyDispatcher } from '#pipeline/system/proxy.ts';
 import { type Diagnosis, diagnosisAdvice } from './diagnosis.ts';
 import { providerAt } from './providers.ts';
 import { type FailedReply, refusesKey } from './reply.ts';

@@ -1,9 +1,9 @@
 // Coordinates the nodes of a cluster that use the language model: one request rate, and one node on the stored jobs.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { prefixOf, queuePlaceOf } from '../../pipeline/queue/jobs.ts';
-import { connectRedis, queueAnswer } from '../../pipeline/queue/redis.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { prefixOf, queuePlaceOf } from '#pipeline/jobs/queue/jobs.ts';
+import { connectRedis, queueAnswer } from '#pipeline/jobs/queue/redis.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 
 export interface Coordination {
   /** Runs `work` unless another node holds the lock. Its signal aborts if the lock is lost. */

@@ -1,7 +1,7 @@
 // Classifies what an endpoint or a batch file returned for one request.
 
 import * as z from 'zod';
-import { type ModelAnswer, type ModelFailure, modelAnswer } from '../../schemas/assist/model.ts';
+import { type ModelAnswer, type ModelFailure, modelAnswer } from '#schemas/assist/model.ts';
 import type { AnswerShape, Tokens } from '../reading/request.ts';
 import { pageAnswer } from '../transcription/prompt.ts';
 import { answerIn, isMostlyThinking, message } from './answer-text.ts';

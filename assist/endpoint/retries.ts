@@ -1,5 +1,5 @@
 // Decides whether a failed request is sent again, and after how long.
-import { retryAfter } from '../../pipeline/retry-after.ts';
+import { retryAfter } from '#pipeline/system/retry-after.ts';
 import type { HttpResponse, NoResponse } from './connection.ts';
 import type { FailedReply } from './reply.ts';
 

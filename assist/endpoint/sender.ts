@@ -1,7 +1,7 @@
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Checked, Protect } from '../../pipeline/public/protected-store.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readHistory } from '../../pipeline/store/records/history.ts';
+import type { Checked, Protect } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readHistory } from '#pipeline/store/records/history.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { Send, SentDocument } from '../reading/assist.ts';
 import { countRestrictions } from '../reading/disclosure.ts';
 import { type ModelRequest, type Tokens, testRequest } from '../reading/request.ts';

@@ -1,8 +1,8 @@
 // Which model is asked, how, and where. There is no default endpoint.
 
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { type ModelChoice, modelChoice } from '../../schemas/assist/model-choice.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type ModelChoice, modelChoice } from '#schemas/assist/model-choice.ts';
 import { azureHost, type Provider, type ProviderId, providers } from './providers.ts';
 
 /** In double quotes, because the Windows command prompt knows no others. */

@@ -2,10 +2,10 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { join, parse } from 'node:path';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { listDocuments } from '../../pipeline/store/records/repository.ts';
-import { errnoOf } from '../../pipeline/system-errors.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { listDocuments } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 import { countRequest, type Usage } from '../endpoint/budget.ts';
 import { completionReply, errorReply, type FailedReply, parseJson, type Reply } from '../endpoint/reply.ts';
 import type { RequestSettings } from '../endpoint/settings.ts';

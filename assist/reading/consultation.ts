@@ -1,14 +1,14 @@
 // Asks a model about one meeting, chunk by chunk, and gives the input that holds its answers.
-import { anchorOf } from '../../extractors/annotations/anchor.ts';
-import type { Attempt } from '../../extractors/annotators/model/apply.ts';
-import { promptBlocks } from '../../extractors/annotators/model/blocks.ts';
-import { type Chunk, chunksOf, splitChunk } from '../../extractors/annotators/model/chunks.ts';
-import { closesItems } from '../../extractors/annotators/model/closures.ts';
-import { positionAt } from '../../extractors/meetings/position.ts';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import type { AnsweredPart } from '../../schemas/assist/model.ts';
-import type { NewInput } from '../../schemas/edits/input.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { anchorOf } from '#extractors/annotations/anchor.ts';
+import type { Attempt } from '#extractors/annotators/model/apply.ts';
+import { promptBlocks } from '#extractors/annotators/model/blocks.ts';
+import { type Chunk, chunksOf, splitChunk } from '#extractors/annotators/model/chunks.ts';
+import { closesItems } from '#extractors/annotators/model/closures.ts';
+import { positionAt } from '#extractors/meetings/position.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { AnsweredPart } from '#schemas/assist/model.ts';
+import type { NewInput } from '#schemas/edits/input.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { type FailedReply, isTooLong, type Reply } from '../endpoint/reply.ts';
 import type { RequestSettings } from '../endpoint/settings.ts';
 import { disclosureOf } from './disclosure.ts';

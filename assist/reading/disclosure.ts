@@ -1,13 +1,13 @@
 // Decides what a model may see of a document. By default, what the public view withholds is not sent.
 
-import { overlap } from '../../extractors/annotations/spans.ts';
-import type { Disclosure } from '../../extractors/annotators/model/blocks.ts';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import { restrictionsOf } from '../../pipeline/public/restrictions.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import type { Disclosure } from '#extractors/annotators/model/blocks.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { restrictionsOf } from '#pipeline/public/restrictions.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { RequestSettings } from '../endpoint/settings.ts';
 
 /** `record` must have been made from the same text, with the document's corrections and metadata. */

@@ -1,17 +1,17 @@
 // Gives what a request needs of a stored meeting, without extracting it again if its record is up to date.
 import { hash } from 'node:crypto';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import { withUnheadedDecisions } from '../../extractors/rules/decisions/unheaded-decisions.ts';
-import { headerOf } from '../../extractors/rules/meeting/meeting.ts';
-import { describeBuild } from '../../pipeline/config/build.ts';
-import { stageLabels } from '../../pipeline/config/stage-versions.ts';
-import { optionsOfVersion } from '../../pipeline/edits/stored-options.ts';
-import type { StoredMeeting } from '../../pipeline/meeting-pages.ts';
-import { currentProfiles } from '../../pipeline/profiles/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, readRecord } from '../../pipeline/store/records/repository.ts';
-import { extractPages, segmentPages } from '../../pipeline/workers/extract-pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { withUnheadedDecisions } from '#extractors/rules/decisions/unheaded-decisions.ts';
+import { headerOf } from '#extractors/rules/meeting/meeting.ts';
+import { extractPages, segmentPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { StoredMeeting } from '#pipeline/public/meeting-pages.ts';
+import { optionsOfVersion } from '#pipeline/stages/edits/stored-options.ts';
+import { currentProfiles } from '#pipeline/stages/profiles/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, readRecord } from '#pipeline/store/records/repository.ts';
+import { describeBuild } from '#pipeline/system/config/build.ts';
+import { stageLabels } from '#pipeline/system/config/stage-versions.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** With the items that the rules add, because long minutes are divided at those too. */
 export async function outlineNow({ pages }: StoredMeeting): Promise<Segmented> {

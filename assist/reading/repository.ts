@@ -1,9 +1,9 @@
 // Stores replies by request hash, and notes the requests that went into batch files.
 import * as z from 'zod';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import { type ModelFailure, modelAnswer, modelFailure } from '../../schemas/assist/model.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { type ModelFailure, modelAnswer, modelFailure } from '#schemas/assist/model.ts';
 import { isTooLong, type Reply } from '../endpoint/reply.ts';
 import { requestSettings } from '../endpoint/settings.ts';
 import { type PageAnswer, pageAnswer } from '../transcription/prompt.ts';

@@ -1,10 +1,10 @@
 // Builds the chat completion request for a chunk of a document, and estimates its tokens.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { renderBlocks } from '../../extractors/annotators/model/blocks.ts';
-import type { Chunk } from '../../extractors/annotators/model/chunks.ts';
-import { sortedJson } from '../../pipeline/config/build.ts';
-import { type PromptVersion, requestedAnswers } from '../../schemas/assist/model.ts';
+import { renderBlocks } from '#extractors/annotators/model/blocks.ts';
+import type { Chunk } from '#extractors/annotators/model/chunks.ts';
+import { sortedJson } from '#pipeline/system/config/build.ts';
+import { type PromptVersion, requestedAnswers } from '#schemas/assist/model.ts';
 import type { RequestSettings } from '../endpoint/settings.ts';
 import { minTokensOf } from '../endpoint/truncation.ts';
 import { earlierPrompt, earlierVersions } from './earlier-prompts.ts';

@@ -1,7 +1,7 @@
 // Works through the documents for the model a few at a time, until the budget, the endpoint or useless answers stop it.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { isTransient } from '../../pipeline/faults.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isTransient } from '#pipeline/system/faults.ts';
 import type { Usage } from '../endpoint/budget.ts';
 import { isEndpointFailure } from '../endpoint/reply.ts';
 import type { Assisted } from '../reading/assist.ts';

@@ -1,10 +1,10 @@
 // Works through the store's jobs for the language model, in a server or a worker, as their files are imported.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { faultOf } from '../../pipeline/faults.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, listedMeetings } from '../../pipeline/store/records/repository.ts';
-import { baseVersion } from '../../pipeline/store/records/versions.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, listedMeetings } from '#pipeline/store/records/repository.ts';
+import { baseVersion } from '#pipeline/store/records/versions.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
 import type { ModelClient } from '../endpoint/client.ts';
 import type { Coordination } from '../endpoint/coordination.ts';
 import { isEndpointFailure } from '../endpoint/reply.ts';

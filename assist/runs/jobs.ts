@@ -1,10 +1,10 @@
 // The one queue of the language model. Its jobs are kept in the store, so no restart or loss of Redis forgets one.
 import { randomUUID } from 'node:crypto';
 import * as z from 'zod';
-import type { ModelJobs } from '../../pipeline/intake/intake.ts';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { type ModelChoice, modelChoice } from '../../schemas/assist/model-choice.ts';
+import type { ModelJobs } from '#pipeline/jobs/intake/intake.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { type ModelChoice, modelChoice } from '#schemas/assist/model-choice.ts';
 import { Budget, countRequest, noUsage, type Usage } from '../endpoint/budget.ts';
 import type { Tokens } from '../reading/request.ts';
 

@@ -1,7 +1,7 @@
 // Runs the language model from a command or a library call, with workers and a connection of its own.
 import { availableParallelism } from 'node:os';
-import { localBoundary } from '../../catalogue/protection/local.ts';
-import { openRebuilder } from '../../pipeline/workers/rebuild.ts';
+import { localBoundary } from '#catalogue/protection/local.ts';
+import { openRebuilder } from '#pipeline/jobs/workers/rebuild.ts';
 import { openClient } from '../endpoint/client.ts';
 import type { ModelPlan } from '../endpoint/settings.ts';
 import { openRequestFile } from '../reading/batch-files.ts';

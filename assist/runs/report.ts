@@ -1,6 +1,6 @@
 // The report of a run of the language model.
 
-import type { Taught } from '../../learning/store/from-model.ts';
+import type { Taught } from '#learning/store/from-model.ts';
 import type { Usage } from '../endpoint/budget.ts';
 import type { Assisted } from '../reading/assist.ts';
 import type { AssistStop } from './documents.ts';

@@ -1,11 +1,11 @@
 // One run of the language model over stored documents: transcribe, read, learn. Every entry point goes through it.
 
-import { type ModelTeaching, openModelTeaching } from '../../learning/store/from-model.ts';
-import { rebuildAll } from '../../learning/store/rebuild.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
-import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
-import { undecidedDisputes } from '../../schemas/dispute.ts';
+import { type ModelTeaching, openModelTeaching } from '#learning/store/from-model.ts';
+import { rebuildAll } from '#learning/store/rebuild.ts';
+import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { ModelChoice } from '#schemas/assist/model-choice.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
 import { Budget, costOf } from '../endpoint/budget.ts';
 import { openSender, type Route } from '../endpoint/sender.ts';
 import { type Assistance, type Assisted, assistDocument, currentRecord, type Send } from '../reading/assist.ts';

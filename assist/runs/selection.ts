@@ -1,9 +1,9 @@
 // Selects the documents for the language model.
 import { Readable } from 'node:stream';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { currentRecords, listDocuments, type RecordRef, readRecord } from '../../pipeline/store/records/repository.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { currentRecords, listDocuments, type RecordRef, readRecord } from '#pipeline/store/records/repository.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { isEarlier } from '../reading/prompt.ts';
 import { estimateFor } from '../reading/request.ts';
 import type { AssistReport } from './report.ts';

@@ -1,17 +1,17 @@
 // Lets the model read files for a run without a store: they are imported into a temporary one first.
 import { mkdtemp, rm } from 'node:fs/promises';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Source } from '../../pipeline/formats/source.ts';
-import { entriesOf, isTranscription } from '../../pipeline/formats/transcriptions/repository.ts';
-import { type RunOptions, runDocuments } from '../../pipeline/intake/local/run.ts';
-import { currentProfiles } from '../../pipeline/profiles/repository.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
-import { modelInput } from '../../schemas/assist/model.ts';
-import type { DocumentInput } from '../../schemas/edits/input.ts';
+import { type RunOptions, runDocuments } from '#pipeline/jobs/intake/local/run.ts';
+import type { Source } from '#pipeline/readers/formats/source.ts';
+import { entriesOf, isTranscription } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { currentProfiles } from '#pipeline/stages/profiles/repository.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
+import { modelInput } from '#schemas/assist/model.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
 
 export interface TemporaryStore extends AsyncDisposable {
   readonly store: Store;

@@ -1,9 +1,9 @@
 // Takes back what one run of the language model has changed: its answers, its transcriptions and its profiles.
-import type { ModelTeaching } from '../../learning/store/from-model.ts';
-import { entriesOf, isTranscription } from '../../pipeline/formats/transcriptions/repository.ts';
-import { appendInput, readInputs } from '../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState } from '../../pipeline/store/records/repository.ts';
+import type { ModelTeaching } from '#learning/store/from-model.ts';
+import { entriesOf, isTranscription } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
 import { currentRecord, revertDocument } from '../reading/assist.ts';
 import type { AssistReport } from './report.ts';
 import { runStep, type Steps, updateRecords } from './run.ts';

@@ -1,8 +1,8 @@
 // Matches the lines of an answer with the lines of ink, by their order, their lengths and the model's rough positions.
 
-import { heightAt, median } from '../../pipeline/formats/transcriptions/measure.ts';
-import type { Point } from '../../pipeline/formats/transcriptions/model.ts';
-import type { PageInk } from '../../pipeline/public/pdf-writer/messages.ts';
+import type { PageInk } from '#pipeline/public/pdf-writer/messages.ts';
+import { heightAt, median } from '#pipeline/readers/formats/transcriptions/measure.ts';
+import type { Point } from '#pipeline/readers/formats/transcriptions/model.ts';
 import type { PageAnswer } from './prompt.ts';
 
 export type AnsweredLine = PageAnswer['regions'][number]['lines'][number];

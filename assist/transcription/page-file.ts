@@ -1,7 +1,7 @@
 // Writes a model's transcription as the PAGE XML file that the store and deposit packages keep as its source.
-import { enclosing } from '../../extractors/layout/model.ts';
-import type { TranscribedLine, TranscribedPage } from '../../pipeline/formats/transcriptions/model.ts';
-import type { Box } from '../../schemas/pages.ts';
+import { enclosing } from '#extractors/layout/model.ts';
+import type { TranscribedLine, TranscribedPage } from '#pipeline/readers/formats/transcriptions/model.ts';
+import type { Box } from '#schemas/pages.ts';
 
 const regionTypes = { margin: 'marginalia', 'running-line': 'header', 'page-number': 'page-number' } as const;
 /** The schema requires a time, and the same answer must give the same bytes. */

@@ -1,5 +1,5 @@
 // Tells from an answer and the ink of its page whether the model invented, repeated or left out text.
-import type { PageInk } from '../../pipeline/public/pdf-writer/messages.ts';
+import type { PageInk } from '#pipeline/public/pdf-writer/messages.ts';
 import type { PageAnswer } from './prompt.ts';
 
 export const failureReasons = {

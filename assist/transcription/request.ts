@@ -1,7 +1,7 @@
 // Builds the request for one page, and divides the page into images that no provider scales down.
 
-import type { PageView } from '../../pipeline/public/pdf-writer/messages.ts';
-import type { Box, PageModel } from '../../schemas/pages.ts';
+import type { PageView } from '#pipeline/public/pdf-writer/messages.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import type { RequestSettings } from '../endpoint/settings.ts';
 import { minTokensOf } from '../endpoint/truncation.ts';
 import {

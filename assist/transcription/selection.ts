@@ -1,28 +1,28 @@
 // Chooses the pages of a stored file whose images a model is to read, and those that must not leave the machine.
 
-import { metadataIn, suppliedBy } from '../../extractors/annotators/metadata/state.ts';
+import { metadataIn, suppliedBy } from '#extractors/annotators/metadata/state.ts';
+import { markedPlaces } from '#pipeline/public/markers.ts';
+import { readJudgedPages } from '#pipeline/public/meeting-pages.ts';
+import { restrictionsOf } from '#pipeline/public/restrictions.ts';
 import {
   entriesOf,
   isEmpty,
   isTranscription,
   readTranscribedPage,
-} from '../../pipeline/formats/transcriptions/repository.ts';
-import { readJudgedPages } from '../../pipeline/meeting-pages.ts';
-import { markedPlaces } from '../../pipeline/public/markers.ts';
-import { restrictionsOf } from '../../pipeline/public/restrictions.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+} from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import {
   type DocumentState,
   meetingsOf,
   readFailure,
   readRecord,
   readText,
-} from '../../pipeline/store/records/repository.ts';
-import { baseVersion } from '../../pipeline/store/records/versions.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import type { PageModel } from '../../schemas/pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+} from '#pipeline/store/records/repository.ts';
+import { baseVersion } from '#pipeline/store/records/versions.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { PageModel } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export type PageChoice = 'unreadable' | 'all';
 

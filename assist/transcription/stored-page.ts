@@ -1,16 +1,16 @@
 // Turns an accepted answer into a page of a transcription, with a PAGE XML file as its source.
 import { hash } from 'node:crypto';
-import { quarterTurn, turnedBox } from '../../extractors/layout/geometry/rotation.ts';
-import { median } from '../../pipeline/formats/transcriptions/measure.ts';
+import { quarterTurn, turnedBox } from '#extractors/layout/geometry/rotation.ts';
+import type { PageInk } from '#pipeline/public/pdf-writer/messages.ts';
+import { median } from '#pipeline/readers/formats/transcriptions/measure.ts';
 import type {
   Point,
   TranscribedLine,
   TranscribedPage,
   TranscribedWord,
-} from '../../pipeline/formats/transcriptions/model.ts';
-import { type NewPage, packed } from '../../pipeline/formats/transcriptions/repository.ts';
-import type { PageInk } from '../../pipeline/public/pdf-writer/messages.ts';
-import type { Box } from '../../schemas/pages.ts';
+} from '#pipeline/readers/formats/transcriptions/model.ts';
+import { type NewPage, packed } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import type { Box } from '#schemas/pages.ts';
 import type { Placement } from './alignment.ts';
 import { pageFile } from './page-file.ts';
 import type { PageAnswer } from './prompt.ts';

@@ -1,15 +1,15 @@
 // Has a model transcribe the scanned pages of a stored file, stores the accepted pages and rebuilds the records.
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { type NewPage, supplyTranscription } from '../../pipeline/formats/transcriptions/repository.ts';
-import { ocrLimits } from '../../pipeline/limits.ts';
-import { pageInk } from '../../pipeline/public/pdf-writer/messages.ts';
-import { openPdfWriter, type PdfWriter } from '../../pipeline/public/pdf-writer/writer.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { nameInResult } from '../../pipeline/store/records/backlog.ts';
-import { documentState } from '../../pipeline/store/records/repository.ts';
-import type { PageModel } from '../../schemas/pages.ts';
+import { pageInk } from '#pipeline/public/pdf-writer/messages.ts';
+import { openPdfWriter, type PdfWriter } from '#pipeline/public/pdf-writer/writer.ts';
+import { type NewPage, supplyTranscription } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { nameInResult } from '#pipeline/store/records/backlog.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import type { FailedReply, Reply } from '../endpoint/reply.ts';
 import type { Assistance, Assisted, Send } from '../reading/assist.ts';
 import { countRestrictions } from '../reading/disclosure.ts';

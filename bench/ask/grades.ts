@@ -1,7 +1,7 @@
 // Writes what a grader needs, and reports the grades.
 import path from 'node:path';
 import * as z from 'zod';
-import { answerText } from '../../apps/cli/ask/view.ts';
+import { answerText } from '#apps/cli/ask/view.ts';
 import { type KeyedQuestion, readIfThere, readOutcome, write } from './questions.ts';
 
 const grade = z.enum(['true', 'partly', 'false']);

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { type CitedAnswer, citedAnswer } from '../../schemas/assist/answer.ts';
+import { type CitedAnswer, citedAnswer } from '#schemas/assist/answer.ts';
 
 const questionFile = z.object({
   questions: z.array(z.object({ question: z.string(), answer: z.unknown(), files: z.array(z.string()).default([]) })),

@@ -1,8 +1,8 @@
 // Measures `minutebook ask` on questions with known answers. See bench/ask/README.md.
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { type Archive, openArchive } from '../../operations/archive/archive.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { type Archive, openArchive } from '#operations/archive/archive.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { openFileModel } from './file-model.ts';
 import { report, writeSheets } from './grades.ts';
 import { type KeyedQuestion, type Outcome, outcomeFile, readOutcome, readQuestions, write } from './questions.ts';

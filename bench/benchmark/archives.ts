@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { type FileKey, type Position, positionKey } from '../../evaluation/archives/key.ts';
-import { type Finding, type Judged, measures, verdicts } from '../../evaluation/archives/scores.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { type FileKey, type Position, positionKey } from '#evaluation/archives/key.ts';
+import { type Finding, type Judged, measures, verdicts } from '#evaluation/archives/scores.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export const archivesFolder: string = path.join(packageRoot, 'bench', 'archives');
 

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { ListedFile } from './archives.ts';
 
 export const publicHost = 'https://github.com';

@@ -2,17 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import {
-  countsOf,
-  type Judged,
-  type Measure,
-  markedShare,
-  measures,
-  scoreOf,
-} from '../../evaluation/archives/scores.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Figures } from '../../training/accuracy/pages.ts';
-import { markdownTable } from '../../training/score-table.ts';
+import { countsOf, type Judged, type Measure, markedShare, measures, scoreOf } from '#evaluation/archives/scores.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Figures } from '#training/accuracy/pages.ts';
+import { markdownTable } from '#training/score-table.ts';
 import {
   archiveNames,
   archivesFolder,

@@ -7,7 +7,7 @@ import {
   type Measure,
   measures,
   scoreOf,
-} from '../../evaluation/archives/scores.ts';
+} from '#evaluation/archives/scores.ts';
 import { type FileScores, verdictsIn } from './archives.ts';
 
 /** The committed and the new verdicts for the same files, so that a file that has vanished changes neither side alone. */

@@ -1,9 +1,9 @@
 // Loads the text and the word boxes of imported files, to which the positions of a key refer.
 import type { DatabaseSync } from 'node:sqlite';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import { readFilePages } from '../../pipeline/meeting-pages.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { readFilePages } from '#pipeline/public/meeting-pages.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
 import type { ListedFile } from './archives.ts';
 
 /** The function takes a file's name, and returns null if no record was made of it. */

@@ -1,9 +1,9 @@
 // Gathers, imports and scores one archive of the benchmark.
 import path from 'node:path';
-import { checkArchive } from '../../evaluation/archives/check.ts';
-import { type FileKey, mapWords } from '../../evaluation/archives/key.ts';
-import type { Finding } from '../../evaluation/archives/scores.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { checkArchive } from '#evaluation/archives/check.ts';
+import { type FileKey, mapWords } from '#evaluation/archives/key.ts';
+import type { Finding } from '#evaluation/archives/scores.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import type { Build } from '../compare/builds.ts';
 import { archiveOf, type ImportSettings, importArchive, openCatalogue } from '../compare/readings.ts';
 import { committedKeys, listedFiles } from './archives.ts';

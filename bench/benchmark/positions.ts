@@ -1,10 +1,10 @@
 // Turns the words of a key into a position on the page, which holds no text, and back.
 import { hash } from 'node:crypto';
-import type { Position } from '../../evaluation/archives/key.ts';
-import { wordsOf } from '../../evaluation/archives/matching.ts';
-import { wordsOnPage } from '../../extractors/annotations/anchor.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import { offsetAt } from '../../training/data/placed-labels.ts';
+import type { Position } from '#evaluation/archives/key.ts';
+import { wordsOf } from '#evaluation/archives/matching.ts';
+import { wordsOnPage } from '#extractors/annotations/anchor.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { offsetAt } from '#training/data/placed-labels.ts';
 
 export type Point = [page: number, x: number, y: number];
 

@@ -1,7 +1,7 @@
 // Formats the results of the benchmark for the terminal.
-import { oneLine } from '../../apps/cli/terminal.ts';
-import { tableText } from '../../apps/cli/views/table-view.ts';
-import { countsOf, type Judged, type Measure, markedShare, scoreOf } from '../../evaluation/archives/scores.ts';
+import { oneLine } from '#apps/cli/terminal.ts';
+import { tableText } from '#apps/cli/views/table-view.ts';
+import { countsOf, type Judged, type Measure, markedShare, scoreOf } from '#evaluation/archives/scores.ts';
 import { belowFloors, changedFacts, compareScores, type Scored, verdictsBefore, verdictsNow } from './floors.ts';
 import type { Measured } from './measure.ts';
 

@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { Command, Option } from 'commander';
-import { errorRates, type Measure, measures } from '../../evaluation/archives/scores.ts';
-import { dataFolder } from '../../evaluation/data-folder.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { writeFigures } from '../../training/accuracy/pages.ts';
-import { atLeast, defaultWork, runCommand } from '../../training/options.ts';
+import { errorRates, type Measure, measures } from '#evaluation/archives/scores.ts';
+import { dataFolder } from '#evaluation/data-folder.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { writeFigures } from '#training/accuracy/pages.ts';
+import { atLeast, defaultWork, runCommand } from '#training/options.ts';
 import { buildCheckout, defaultCache } from '../compare/builds.ts';
 import { measureAnswers } from './answers/replay.ts';
 import { addTrialOptions, scoreOwnModel, type TrialOptions } from './answers/trial-command.ts';

@@ -1,7 +1,7 @@
 // A TCP proxy that counts the requests to an S3 server, by method and store folder.
 import { once } from 'node:events';
 import net from 'node:net';
-import { freePort } from '../../tests/servers/program.ts';
+import { freePort } from '#tests/servers/program.ts';
 
 interface RequestCounter {
   readonly url: string;

@@ -2,9 +2,9 @@
 import { execFileSync, execSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { sourceHash } from '../../scripts/build-stamp.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { sourceHash } from '#scripts/build-stamp.ts';
 
 export interface Build {
   readonly name: string;

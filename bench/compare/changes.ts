@@ -1,7 +1,7 @@
 // Compares two readings of the same minutes.
-import { type Difference, type FactKind, listDifferences } from '../../pipeline/reextract/differences.ts';
-import type { Entry } from '../../pipeline/reextract/facts.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { type Difference, type FactKind, listDifferences } from '#pipeline/jobs/reextract/differences.ts';
+import type { Entry } from '#pipeline/jobs/reextract/facts.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export const measures = ['meetings', 'dates', 'organisations', 'items', 'decisions', 'outcomes', 'sums'] as const;
 export type Measure = (typeof measures)[number];

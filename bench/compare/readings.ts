@@ -4,11 +4,11 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
-import { openForReading } from '../../catalogue/database.ts';
-import { errorTable, MinutebookError } from '../../pipeline/errors.ts';
-import { listSources } from '../../pipeline/intake/files/listing.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import { currentRecords, readRecord } from '../../pipeline/store/records/repository.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { currentRecords, readRecord } from '#pipeline/store/records/repository.ts';
+import { errorTable, MinutebookError } from '#pipeline/system/errors.ts';
 import type { Build } from './builds.ts';
 import { type ReadMeeting, readMeetingOf } from './changes.ts';
 

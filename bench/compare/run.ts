@@ -1,10 +1,10 @@
 // `npm run compare`: shows how this checkout reads a folder of minutes differently from a commit.
 import path from 'node:path';
 import { Command, Option } from 'commander';
-import { oneLine } from '../../apps/cli/terminal.ts';
-import { differenceLine } from '../../apps/cli/views/differences-view.ts';
-import { tableText } from '../../apps/cli/views/table-view.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { oneLine } from '#apps/cli/terminal.ts';
+import { differenceLine } from '#apps/cli/views/differences-view.ts';
+import { tableText } from '#apps/cli/views/table-view.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { buildCheckout, buildCommit, defaultCache } from './builds.ts';
 import { type Comparison, compareReadings, largestFirst, type Measure, measures } from './changes.ts';
 import { archivesIn, readArchive } from './readings.ts';

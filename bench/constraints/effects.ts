@@ -1,21 +1,21 @@
 // Measures what each constraint does to one meeting, by resolving its candidates again without that constraint.
-import { compareRecord } from '../../evaluation/comparison.ts';
-import { pooled } from '../../evaluation/tally.ts';
-import { annotateFound } from '../../extractors/annotators/annotators.ts';
-import { resolveWithoutHistory } from '../../extractors/annotators/without-history.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import { prepareText } from '../../extractors/outline/prepared-text.ts';
-import { segment } from '../../extractors/outline/segment.ts';
-import { applyRules } from '../../extractors/rules/rules.ts';
-import type { Candidate } from '../../extractors/tagger/decode/candidates.ts';
-import { rescored } from '../../extractors/tagger/rescore/rescore.ts';
-import type { Minutes } from '../../extractors/validation/record-build.ts';
-import { score } from '../../pipeline/stages/tag.ts';
-import type { Network } from '../../pipeline/tagger/network.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
-import { recordOf } from '../../training/cross-validation.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { pooled } from '#evaluation/tally.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { resolveWithoutHistory } from '#extractors/annotators/without-history.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { prepareText } from '#extractors/outline/prepared-text.ts';
+import { segment } from '#extractors/outline/segment.ts';
+import { applyRules } from '#extractors/rules/rules.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { rescored } from '#extractors/tagger/rescore/rescore.ts';
+import type { Minutes } from '#extractors/validation/record-build.ts';
+import { score } from '#pipeline/stages/tag.ts';
+import type { Network } from '#pipeline/stages/tagger/network.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import { recordOf } from '#training/cross-validation.ts';
 import { factsOf } from './facts.ts';
 import type { Switches } from './switches.ts';
 

@@ -1,8 +1,8 @@
 // Lists everything that a record states, one string for each fact, so that two records can be compared as sets.
-import type { Minutes } from '../../extractors/validation/record-build.ts';
-import { restrictionsOf } from '../../pipeline/public/restrictions.ts';
-import { type Amount, isDoubtful } from '../../schemas/decision.ts';
-import type { Item } from '../../schemas/record.ts';
+import type { Minutes } from '#extractors/validation/record-build.ts';
+import { restrictionsOf } from '#pipeline/public/restrictions.ts';
+import { type Amount, isDoubtful } from '#schemas/decision.ts';
+import type { Item } from '#schemas/record.ts';
 
 /** Fields that say where a fact comes from, and not what it is. */
 const provenance = new Set(['id', 'order', 'evidence', 'confidence', 'rule']);

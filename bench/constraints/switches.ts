@@ -1,11 +1,11 @@
 // Wraps every constraint, row of the outcome table and step for sums, so that a benchmark can see which ones act and can run without one.
-import { outcomeRows } from '../../extractors/annotations/outcome-table.ts';
-import { sumSteps } from '../../extractors/assemble/details/amounts/steps.ts';
-import { attachmentConstraints } from '../../extractors/resolve/attachments/attachments.ts';
-import { attendeeConstraints } from '../../extractors/resolve/attendees/attendees.ts';
-import { decisionConstraints } from '../../extractors/resolve/decisions/decisions.ts';
-import { headingConstraints } from '../../extractors/resolve/headings/headings.ts';
-import { voteConstraints } from '../../extractors/resolve/votes/votes.ts';
+import { outcomeRows } from '#extractors/annotations/outcome-table.ts';
+import { sumSteps } from '#extractors/assemble/details/amounts/steps.ts';
+import { attachmentConstraints } from '#extractors/resolve/attachments/attachments.ts';
+import { attendeeConstraints } from '#extractors/resolve/attendees/attendees.ts';
+import { decisionConstraints } from '#extractors/resolve/decisions/decisions.ts';
+import { headingConstraints } from '#extractors/resolve/headings/headings.ts';
+import { voteConstraints } from '#extractors/resolve/votes/votes.ts';
 
 type AnyConstraint = (readings: readonly unknown[], context: unknown) => readonly unknown[];
 

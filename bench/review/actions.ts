@@ -2,20 +2,20 @@
 //   node bench/review/actions.ts FOLDER [PAGE_CACHE] [--answers STORE]
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { doubtCount, doubtsOf } from '../../apps/review/document/facts/doubts.ts';
-import { factsOf } from '../../apps/review/document/facts/facts.ts';
-import { withGaps } from '../../apps/review/document/facts/gaps.ts';
-import { readGold } from '../../evaluation/gold-set.ts';
-import { openPageReader } from '../../evaluation/read-pages.ts';
-import { exitOnBadInput } from '../../evaluation/script-errors.ts';
-import { mean } from '../../evaluation/tally.ts';
-import { suggestionsOf } from '../../extractors/explain/suggestions.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import { extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
-import { extractAnswered } from '../../training/data/answered.ts';
-import { cachedPages } from '../../training/data/page-cache.ts';
+import { doubtCount, doubtsOf } from '#apps/review/document/facts/doubts.ts';
+import { factsOf } from '#apps/review/document/facts/facts.ts';
+import { withGaps } from '#apps/review/document/facts/gaps.ts';
+import { readGold } from '#evaluation/gold-set.ts';
+import { openPageReader } from '#evaluation/read-pages.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { mean } from '#evaluation/tally.ts';
+import { suggestionsOf } from '#extractors/explain/suggestions.ts';
+import { extractWithCandidates } from '#pipeline/jobs/workers/extract-pages.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { extractAnswered } from '#training/data/answered.ts';
+import { cachedPages } from '#training/data/page-cache.ts';
 import { type CostModel, countActions } from './reviewer.ts';
 import { rowsOf, tasksOf } from './tasks.ts';
 

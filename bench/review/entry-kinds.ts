@@ -4,16 +4,16 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { doubtsOf } from '../../apps/review/document/facts/doubts.ts';
-import { entryKind } from '../../apps/review/document/facts/entry-kinds.ts';
-import { factsOf, passageOf } from '../../apps/review/document/facts/facts.ts';
-import { withGaps } from '../../apps/review/document/facts/gaps.ts';
-import { exitOnBadInput } from '../../evaluation/script-errors.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import { currentRecords, readText, readVersion } from '../../pipeline/store/records/repository.ts';
-import { openRebuilder, type Rebuilder } from '../../pipeline/workers/rebuild.ts';
-import type { Suggestion } from '../../schemas/edits/correction.ts';
+import { doubtsOf } from '#apps/review/document/facts/doubts.ts';
+import { entryKind } from '#apps/review/document/facts/entry-kinds.ts';
+import { factsOf, passageOf } from '#apps/review/document/facts/facts.ts';
+import { withGaps } from '#apps/review/document/facts/gaps.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { openRebuilder, type Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { currentRecords, readText, readVersion } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Suggestion } from '#schemas/edits/correction.ts';
 import { judgeOf, type Keys } from './keyed-errors.ts';
 
 exitOnBadInput();

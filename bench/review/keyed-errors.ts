@@ -1,10 +1,10 @@
 // Judges an entry of To check by the keys of an archive, which name decisions, items and members by a few printed words.
 
-import { type Fact, passageOf } from '../../apps/review/document/facts/facts.ts';
-import { wordsOf } from '../../catalogue/look-alikes/wording.ts';
-import { textOfItem } from '../../catalogue/prompts/item-text.ts';
-import { sliceOf } from '../../extractors/text/span.ts';
-import type { Decision, MinutesRecord } from '../../schemas/record.ts';
+import { type Fact, passageOf } from '#apps/review/document/facts/facts.ts';
+import { wordsOf } from '#catalogue/look-alikes/wording.ts';
+import { textOfItem } from '#catalogue/prompts/item-text.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import type { Decision, MinutesRecord } from '#schemas/record.ts';
 
 /** From `key.json` and `business.json`. */
 export interface Keys {

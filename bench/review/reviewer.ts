@@ -9,13 +9,13 @@
 //
 // The one-key commands add: Y on a suggestion, a digit for a common value, the same digit once for neighbouring rows,
 // and Shift+R to finish. Reading, scrolling and waiting cost nothing.
-import { choicesOf } from '../../apps/review/document/facts/choices.ts';
-import { type Fact, isPassage, needsCheck, startOf } from '../../apps/review/document/facts/facts.ts';
-import { type IndexedText, occurrences, unitAt } from '../../apps/review/document/pages/selection.ts';
-import { minSimilarity, tokenF1 } from '../../evaluation/wording.ts';
-import { indexAfter } from '../../extractors/annotations/spans.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { FactValues } from '../../schemas/edits/correction.ts';
+import { choicesOf } from '#apps/review/document/facts/choices.ts';
+import { type Fact, isPassage, needsCheck, startOf } from '#apps/review/document/facts/facts.ts';
+import { type IndexedText, occurrences, unitAt } from '#apps/review/document/pages/selection.ts';
+import { minSimilarity, tokenF1 } from '#evaluation/wording.ts';
+import { indexAfter } from '#extractors/annotations/spans.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
 import type { Task } from './tasks.ts';
 
 export interface CostModel {

@@ -1,18 +1,18 @@
 // Lists what a reviewer must change to turn a record into its gold record.
-import { type Fact, factsOf, isPassage, passageOf } from '../../apps/review/document/facts/facts.ts';
-import { alignGold, assembleAligned } from '../../evaluation/alignment/align.ts';
-import { compareRecord } from '../../evaluation/comparison.ts';
-import { pairUp } from '../../evaluation/pairing.ts';
-import { samePerson } from '../../evaluation/person.ts';
-import { minSimilarity, similarityFrom } from '../../evaluation/wording.ts';
-import { factSpan, sharedLength } from '../../extractors/annotations/spans.ts';
-import { headingAt } from '../../extractors/annotators/corrections/headings.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
-import { outcomeIn } from '../../extractors/parse/decisions/outcome.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { FactValues } from '../../schemas/edits/correction.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { type Fact, factsOf, isPassage, passageOf } from '#apps/review/document/facts/facts.ts';
+import { alignGold, assembleAligned } from '#evaluation/alignment/align.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { pairUp } from '#evaluation/pairing.ts';
+import { samePerson } from '#evaluation/person.ts';
+import { minSimilarity, similarityFrom } from '#evaluation/wording.ts';
+import { factSpan, sharedLength } from '#extractors/annotations/spans.ts';
+import { headingAt } from '#extractors/annotators/corrections/headings.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export type Task =
   | { readonly op: 'delete'; readonly key: string }

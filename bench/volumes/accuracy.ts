@@ -1,13 +1,13 @@
 // Measures splitting on labelled minutes, with each subfolder joined into one volume.
 //
 //   node bench/volumes/accuracy.ts FOLDER
-import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
-import { isHeldOut } from '../../evaluation/held-out.ts';
-import { openPageReader } from '../../evaluation/read-pages.ts';
-import { exitOnBadInput } from '../../evaluation/script-errors.ts';
-import { evaluateVolumes } from '../../evaluation/volumes.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { type GoldDocument, readGold } from '#evaluation/gold-set.ts';
+import { isHeldOut } from '#evaluation/held-out.ts';
+import { openPageReader } from '#evaluation/read-pages.ts';
+import { exitOnBadInput } from '#evaluation/script-errors.ts';
+import { evaluateVolumes } from '#evaluation/volumes.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 exitOnBadInput();
 const [folder] = process.argv.slice(2);

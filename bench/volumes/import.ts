@@ -8,7 +8,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import PDFDocument from 'pdfkit';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { childCpuSeconds, childMemory } from '../child-processes.ts';
 
 const pagesPerMeeting = 10;

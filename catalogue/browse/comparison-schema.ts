@@ -1,7 +1,7 @@
 // The result of comparing a search by organization. The library's types are made from it, so this file uses nothing of Node.js.
 import * as z from 'zod';
-import { outcome } from '../../schemas/decision.ts';
-import { missingMeetings } from '../../schemas/missing-meeting.ts';
+import { outcome } from '#schemas/decision.ts';
+import { missingMeetings } from '#schemas/missing-meeting.ts';
 import { optionalText } from './parameters.ts';
 
 const hit = z.object({

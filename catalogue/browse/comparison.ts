@@ -1,7 +1,7 @@
 // Shows the hits of a search by organization, each with the meetings that were searched.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { outcome as outcomes } from '../../schemas/decision.ts';
+import { outcome as outcomes } from '#schemas/decision.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { parseFilter } from '../filter.ts';
 import { organizationNames, scopeOf } from '../organizations.ts';

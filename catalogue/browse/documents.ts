@@ -2,9 +2,9 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
-import { organizationFilter } from '../../schemas/organization.ts';
-import { documentKind } from '../../schemas/record.ts';
+import { publicationAnswer } from '#schemas/edits/publication-answer.ts';
+import { organizationFilter } from '#schemas/organization.ts';
+import { documentKind } from '#schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { inOrganization } from '../organizations.ts';
 import { meetingsOfBodies, shownBodyName } from '../tables/meeting-bodies.ts';

@@ -1,7 +1,7 @@
 // Lists failed documents, a page at a time.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { errorCode } from '../../schemas/failure.ts';
+import { errorCode } from '#schemas/failure.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
 
 export const failuresQuery = z.strictObject({

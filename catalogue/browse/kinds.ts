@@ -1,8 +1,8 @@
 // Lists the minutes or the papers of an archive in groups of similar file names, the doubtful ones first.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { DocumentKind } from '../../schemas/record.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 import { openDoubts } from '../check-up/check-up.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { isHeld } from '../tables/views.ts';

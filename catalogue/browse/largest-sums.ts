@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { shownOrganization } from '../../schemas/organization.ts';
+import { shownOrganization } from '#schemas/organization.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { defineAssumedCurrency } from '../links/currencies.ts';

@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { organizationFilter } from '../../schemas/organization.ts';
+import { organizationFilter } from '#schemas/organization.ts';
 import { corporaOf, laterItems, similarItems } from '../facets/similar.ts';
 import { inOrganization } from '../organizations.ts';
 import { bodiesNamed } from '../search/filters.ts';

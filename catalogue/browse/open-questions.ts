@@ -1,8 +1,8 @@
 // Counts what waits for the archivist's answer, in each step of a delivery.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { standingOf } from '../../pipeline/public/standing.ts';
-import { type PublicationAnswer, publicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import { standingOf } from '#pipeline/public/standing.ts';
+import { type PublicationAnswer, publicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { openDoubts } from '../check-up/check-up.ts';
 import { readFindings } from '../check-up/findings.ts';
 import { rowsOf } from '../check-up/rows.ts';

@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { shownOrganization } from '../../schemas/organization.ts';
+import { shownOrganization } from '#schemas/organization.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { folderOf, paperKinds } from '../links/papers/documents.ts';
 import { keyWords } from '../links/papers/names.ts';

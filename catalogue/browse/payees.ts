@@ -1,6 +1,6 @@
 // Adds up the spending of each payee, and finds a payee by name.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { payeeIdOf } from '../links/payee-ids.ts';
 import { payeeName } from '../tables/sums.ts';

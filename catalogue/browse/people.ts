@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { organizationFilter } from '../../schemas/organization.ts';
+import { organizationFilter } from '#schemas/organization.ts';
 import { entriesOf } from '../decisions/entries.ts';
 import { singleOffices } from '../links/people/offices.ts';
 import { organizationTest } from '../organizations.ts';

@@ -1,6 +1,6 @@
 // Counts the poorly read pages of an archive. The start page asks for that, so it must not take a look at every record.
 import type { DatabaseSync } from 'node:sqlite';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export const poorPagesDefinition = `CREATE TABLE poor_pages (document TEXT NOT NULL REFERENCES documents(id) ON DELETE CASCADE,
   page INTEGER NOT NULL, second_engine INTEGER NOT NULL, PRIMARY KEY (document, page)) STRICT`;

@@ -4,7 +4,7 @@
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { type LookAlike, lookAlike } from '../../schemas/edits/look-alikes.ts';
+import { type LookAlike, lookAlike } from '#schemas/edits/look-alikes.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { aroundAmount, fixedWords, wordingOf } from '../look-alikes/wording.ts';
 import { largestQuery, type SumRow, sumRows, totalOf } from './largest-sums.ts';

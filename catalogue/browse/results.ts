@@ -1,7 +1,7 @@
 // A page of search results, each with a link target at its evidence.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { decisionSummary, otherVote } from '../../schemas/decision-summary.ts';
+import { decisionSummary, otherVote } from '#schemas/decision-summary.ts';
 import { textOrNull } from '../links/values.ts';
 import { outcomesFoundBy } from '../outcomes.ts';
 import { isPassages } from '../search/definitions.ts';

@@ -1,9 +1,9 @@
 // The options and results of spending. The library's types are made from these, so this file uses nothing of Node.js.
 
 import * as z from 'zod';
-import { missingMeetings } from '../../schemas/missing-meeting.ts';
-import { organizationFilter, shownOrganization } from '../../schemas/organization.ts';
-import { topic } from '../../schemas/topic.ts';
+import { missingMeetings } from '#schemas/missing-meeting.ts';
+import { organizationFilter, shownOrganization } from '#schemas/organization.ts';
+import { topic } from '#schemas/topic.ts';
 import { topicFilter } from '../decisions/options.ts';
 import { optionalText, typedText } from './parameters.ts';
 

@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { organizationFilter } from '../../schemas/organization.ts';
+import { organizationFilter } from '#schemas/organization.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { readEntries } from '../decisions/entries.ts';
 import { rowsIn } from '../decisions/extent.ts';

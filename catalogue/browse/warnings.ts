@@ -2,8 +2,8 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { issueCode, lossAndPrivacyCodes } from '../../schemas/codes.ts';
-import { organizationFilter } from '../../schemas/organization.ts';
+import { issueCode, lossAndPrivacyCodes } from '#schemas/codes.ts';
+import { organizationFilter } from '#schemas/organization.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { inOrganization } from '../organizations.ts';
 import { optionalText } from './parameters.ts';

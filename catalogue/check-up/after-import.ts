@@ -1,7 +1,7 @@
 // The check-up after an import. It updates the store's own catalogue, which later commands and the app then find ready.
 
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { currentRecords } from '../../pipeline/store/records/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { currentRecords } from '#pipeline/store/records/repository.ts';
 import { requireSnapshot } from '../live/snapshot.ts';
 import { catalogueFileOrTemporary } from '../location.ts';
 import { type UpdateOptions, updateCatalogue } from '../update.ts';

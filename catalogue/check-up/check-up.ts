@@ -1,9 +1,9 @@
 // Ranks the doubts about a catalogue by the meetings that they affect.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { findOffer } from '../look-alikes/offers.ts';
 import { organizationTest } from '../organizations.ts';

@@ -1,6 +1,6 @@
 // Finds doubts about dates: missing, inferred and contradicted ones, two meetings on one day, and gaps in a series.
 import type { DatabaseSync } from 'node:sqlite';
-import { daysBetween } from '../../extractors/text/dates.ts';
+import { daysBetween } from '#extractors/text/dates.ts';
 import { numberGaps, stepBetween } from './missing/numbers.ts';
 import { type Document, documentOf, heldMeetings, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';

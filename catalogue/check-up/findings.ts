@@ -1,6 +1,6 @@
 // Finds all doubts about a catalogue, and counts what it holds.
 import type { DatabaseSync } from 'node:sqlite';
-import type { RecurringDoubt } from '../../schemas/edits/look-alikes.ts';
+import type { RecurringDoubt } from '#schemas/edits/look-alikes.ts';
 import { archiveCountsOf } from '../counts.ts';
 import { oncePerGeneration } from '../database.ts';
 import { slug } from '../links/names.ts';

@@ -1,6 +1,6 @@
 // Finds documents that may be of the wrong kind, and agendas that hold the only copy of some minutes.
 import type { DatabaseSync } from 'node:sqlite';
-import { isPaperKind } from '../../schemas/papers.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { type Document, documentOf, heldMeetings, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';
 

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import { withinOneEdit } from '../../extractors/text/similarity.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
 import { rules } from '../links/rules.ts';
 import { inOrganization } from '../organizations.ts';
 import { payeeName } from '../tables/sums.ts';

@@ -1,6 +1,6 @@
 // Finds doubts about people: one member under two names, names that fit several people, and voters who fit nobody.
 import type { DatabaseSync } from 'node:sqlite';
-import { withinOneEdit } from '../../extractors/text/similarity.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
 import { isAssembly } from '../links/bodies/name-similarity.ts';
 import { fullness, isClipped, type NameForm, nameForm, omitsPart, standsFor, wordsOf } from '../links/name-forms.ts';
 import { slug } from '../links/names.ts';

@@ -1,8 +1,8 @@
 // The result of the check-up: what was understood of an archive, and what is in doubt.
 
 import * as z from 'zod';
-import { recurringDoubt } from '../../schemas/edits/look-alikes.ts';
-import { shownOrganization } from '../../schemas/organization.ts';
+import { recurringDoubt } from '#schemas/edits/look-alikes.ts';
+import { shownOrganization } from '#schemas/organization.ts';
 
 const single = z.strictObject({
   id: z.string(),

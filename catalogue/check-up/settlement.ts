@@ -1,13 +1,13 @@
 // Turns the answer to a doubt into link edits and dates, and saves them.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { findCorrections } from '../../pipeline/review/corrections/state.ts';
-import { setMetadata } from '../../pipeline/review/metadata.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
-import { type DocumentKind, documentKind } from '../../schemas/record.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { findCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import { setMetadata } from '#pipeline/jobs/review/metadata.ts';
+import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type DocumentKind, documentKind } from '#schemas/record.ts';
 import { payeeEditFor } from '../links/edits/payees.ts';
 import { appendEdit, type CopyEdit, documentAnchor, type NameEdit, type PayeeEdit } from '../links/edits/repository.ts';
 import { checkedName, editFor, referenceTo } from '../links/edits/requests.ts';

@@ -1,11 +1,11 @@
 // Takes back an answer to a doubt.
-import { metadataIn } from '../../extractors/annotators/metadata/state.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { rebuildExtracted } from '../../pipeline/review/metadata.ts';
-import { afterSaving } from '../../pipeline/store/edits/after-saving.ts';
-import { appendInput } from '../../pipeline/store/edits/repository.ts';
-import type { Supplied } from '../../schemas/edits/supplied.ts';
+import { metadataIn } from '#extractors/annotators/metadata/state.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { rebuildExtracted } from '#pipeline/jobs/review/metadata.ts';
+import { afterSaving } from '#pipeline/store/edits/after-saving.ts';
+import { appendInput } from '#pipeline/store/edits/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
 import { undoEdit } from '../links/edits/undo.ts';
 import type { Undo } from './schema.ts';
 import type { Saver } from './settlement.ts';

@@ -1,8 +1,8 @@
 // Says which meetings an answer could draw on, and how many are missing or withheld.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { answerCoverage, type Coverage } from '../../schemas/assist/answer.ts';
-import { datesOf, type MissingMeeting } from '../../schemas/missing-meeting.ts';
+import { answerCoverage, type Coverage } from '#schemas/assist/answer.ts';
+import { datesOf, type MissingMeeting } from '#schemas/missing-meeting.ts';
 import { dateDoubts } from '../check-up/dates.ts';
 import { parseFilter } from '../filter.ts';
 import { organizationField, organizationTest } from '../organizations.ts';

@@ -1,6 +1,6 @@
 // Cuts a sequence of results into short replies of bounded size. Nothing is kept between calls, so no page is ever stale.
 import { createHash } from 'node:crypto';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { withShortIds } from './ids.ts';
 
 export interface Paging {

@@ -1,12 +1,12 @@
 // Finds a model's quotation in the text of the meeting that it names.
 import type { DatabaseSync } from 'node:sqlite';
-import { lexiconFor } from '../../extractors/languages/languages.ts';
-import type { Lexicon } from '../../extractors/languages/lexicon.ts';
-import { isNegated } from '../../extractors/parse/empty-fields.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { sentencesIn } from '../../extractors/text/sentences.ts';
-import { overlaps, type Span } from '../../extractors/text/span.ts';
-import type { QuoteCitation } from '../../schemas/assist/answer.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { isNegated } from '#extractors/parse/empty-fields.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import type { QuoteCitation } from '#schemas/assist/answer.ts';
 import { textOrNull } from '../links/values.ts';
 import { isPassages, passagesSuffix } from '../search/definitions.ts';
 import { select, sourceOf } from './facts.ts';

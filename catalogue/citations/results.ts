@@ -1,7 +1,7 @@
 // The results of the tools that read one meeting, item, case or person. They are generated lazily, because a reply
 // takes only one page.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { caseThreads } from '../case-thread.ts';
 import { documentsNamed, findItem, onlyMatch } from '../lookup.ts';
 import { organizationTest } from '../organizations.ts';

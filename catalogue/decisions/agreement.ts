@@ -2,7 +2,7 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { parseFilter } from '../filter.ts';
 import { inOrganization } from '../organizations.ts';

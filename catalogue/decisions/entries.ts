@@ -1,7 +1,7 @@
 // Holds what the filters need of every decision in memory, so that a change of filter reads no table.
 import type { DatabaseSync } from 'node:sqlite';
-import type { DecisionKind, Outcome } from '../../schemas/record.ts';
-import type { Topic } from '../../schemas/topic.ts';
+import type { DecisionKind, Outcome } from '#schemas/record.ts';
+import type { Topic } from '#schemas/topic.ts';
 import { generationOf } from '../database.ts';
 import { revisionOf } from '../live/snapshot.ts';
 import { type ReadRows, rowsIn, type Within } from './extent.ts';

@@ -1,8 +1,8 @@
 // Turns the filters of the list of decisions into one test each.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { fold } from '../../extractors/text/folding.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { payeeNamed } from '../browse/payees.ts';
 import { parseFilter } from '../filter.ts';
 import { scopesNamed } from '../organizations.ts';

@@ -1,9 +1,9 @@
 // The filters and orders of the list of decisions. The command line, the server, MCP and the library all take these.
 
 import * as z from 'zod';
-import { decisionKind, outcome } from '../../schemas/decision.ts';
-import { organizationFilter } from '../../schemas/organization.ts';
-import { topic } from '../../schemas/topic.ts';
+import { decisionKind, outcome } from '#schemas/decision.ts';
+import { organizationFilter } from '#schemas/organization.ts';
+import { topic } from '#schemas/topic.ts';
 import { noTopic } from './filter-names.ts';
 
 export const decisionOrders = ['newest', 'oldest', 'largest', 'smallest'] as const;

@@ -1,6 +1,6 @@
 // Treats the seats that one person has in several bodies as one, under the id that the list of people gives.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { fullestName, readSeats } from '../browse/seats.ts';
 import { currentPersonId } from '../current-ids.ts';
 import { nameWords } from '../links/names.ts';

@@ -1,8 +1,8 @@
 // The rows and counts of the list of decisions.
 import * as z from 'zod';
-import { amountKind, decisionKind, outcome, vote, voteCounts } from '../../schemas/decision.ts';
-import { missingMeetings } from '../../schemas/missing-meeting.ts';
-import { topic } from '../../schemas/topic.ts';
+import { amountKind, decisionKind, outcome, vote, voteCounts } from '#schemas/decision.ts';
+import { missingMeetings } from '#schemas/missing-meeting.ts';
+import { topic } from '#schemas/topic.ts';
 import { measureKinds, rejections } from './filter-names.ts';
 
 const optionalText = z.string().nullable();

@@ -1,5 +1,5 @@
 // Finds the votes on each decision, and says which are divided.
-import { decidingVote } from '../../schemas/decision-summary.ts';
+import { decidingVote } from '#schemas/decision-summary.ts';
 import type { ReadRows, Within } from './extent.ts';
 import type { ListedVote } from './schema.ts';
 

@@ -1,5 +1,5 @@
 // Picks the keywords of items by TF-IDF over the items of their meeting, so that other imports never change them.
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { itemTerms, termsOf } from './terms.ts';
 import { countTerms, termWeights } from './weights.ts';
 

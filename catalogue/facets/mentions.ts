@@ -6,7 +6,7 @@
 // compromise classifies each run of capitalised words. Unlike whole sentences, runs repeat and can be cached.
 import { createRequire } from 'node:module';
 import type compromise from 'compromise';
-import type { Item } from '../../schemas/record.ts';
+import type { Item } from '#schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { textOf } from './keywords.ts';
 import { cueFinder } from './name-cues.ts';

@@ -1,7 +1,7 @@
 // Finds similar items by the cosine of their TF-IDF vectors over the whole catalogue. Nothing is stored.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { rules } from '../links/rules.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';

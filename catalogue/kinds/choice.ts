@@ -1,7 +1,7 @@
 // Chooses the kind of each document from its own weight, its file's name and its neighbours.
-import { minutesWeight, type Sign } from '../../extractors/assemble/kind/weights.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { DocumentKind } from '../../schemas/record.ts';
+import { minutesWeight, type Sign } from '#extractors/assemble/kind/weights.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 import type { KindEvidence } from './evidence.ts';
 
 export interface ChosenKind {

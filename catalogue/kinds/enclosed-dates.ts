@@ -1,11 +1,11 @@
 // Finds the dates of the minutes that an agenda encloses. They follow its items in the text, a printed line at a time.
-import { kindMatchers } from '../../extractors/assemble/kind/matchers.ts';
-import { isOfMinutes, titlesIn } from '../../extractors/assemble/kind/title.ts';
-import { lexiconFor } from '../../extractors/languages/languages.ts';
-import { findDates } from '../../extractors/text/dates.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { startsWithPhrase } from '../../extractors/text/phrases/matcher.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { kindMatchers } from '#extractors/assemble/kind/matchers.ts';
+import { isOfMinutes, titlesIn } from '#extractors/assemble/kind/title.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** Characters after an agenda's last item in which the first enclosed minutes give their date. */
 const enclosureReach = 3_000;

@@ -1,13 +1,13 @@
 // Stores what each document and its file's name say about its kind.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { weighKind } from '../../extractors/assemble/kind/weighing.ts';
-import type { Sign } from '../../extractors/assemble/kind/weights.ts';
-import { lexiconFor } from '../../extractors/languages/languages.ts';
-import { enclosureNote } from '../../extractors/validation/word-checks.ts';
-import { hasSettledKind } from '../../pipeline/edits/kept-kind.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
+import { weighKind } from '#extractors/assemble/kind/weighing.ts';
+import type { Sign } from '#extractors/assemble/kind/weights.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import { enclosureNote } from '#extractors/validation/word-checks.ts';
+import { hasSettledKind } from '#pipeline/stages/edits/kept-kind.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '#schemas/record.ts';
 import { readFileName } from '../links/dates/file-names.ts';
 import { slug } from '../links/names.ts';
 import { enclosedDates } from './enclosed-dates.ts';

@@ -1,12 +1,12 @@
 // Reads what the name of a file says about its kind: "2024-03-12_Agenda.pdf", "BoardMin0312.doc".
-import { kindMatchers } from '../../extractors/assemble/kind/matchers.ts';
-import { titlesIn } from '../../extractors/assemble/kind/title.ts';
-import { fallbackLexicon, lexiconFor } from '../../extractors/languages/languages.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { hasPhrase } from '../../extractors/text/phrases/matcher.ts';
-import { hasSettledKind } from '../../pipeline/edits/kept-kind.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
+import { kindMatchers } from '#extractors/assemble/kind/matchers.ts';
+import { titlesIn } from '#extractors/assemble/kind/title.ts';
+import { fallbackLexicon, lexiconFor } from '#extractors/languages/languages.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { hasSettledKind } from '#pipeline/stages/edits/kept-kind.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '#schemas/record.ts';
 
 /** Null if it says nothing, or names an appendix to minutes. */
 export function namedKind({ file, language }: Pick<MinutesRecord, 'file' | 'language'>): DocumentKind | null {

@@ -1,6 +1,6 @@
 // Tells the reports of a store which records the catalogue has given another kind. It does not update the catalogue.
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { RecordRef } from '../../pipeline/store/records/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { RecordRef } from '#pipeline/store/records/repository.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { statusOfFile } from '../file-status.ts';
 import { readSnapshot } from '../live/snapshot.ts';

@@ -1,7 +1,7 @@
 // Settles the kinds of documents when all rows are written. Bodies, people and sums rest on them.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Checked } from '../../pipeline/public/protected-store.ts';
-import type { DocumentKind } from '../../schemas/record.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { chooseKinds } from './choice.ts';
 import type { KindEvidence } from './evidence.ts';

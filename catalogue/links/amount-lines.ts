@@ -1,6 +1,6 @@
 // Gives the paragraph or table row in which an amount is printed, to show beside it.
 import type { DatabaseSync } from 'node:sqlite';
-import { lineAround } from '../../extractors/assemble/same/lines.ts';
+import { lineAround } from '#extractors/assemble/same/lines.ts';
 import { excerpt } from '../search/texts.ts';
 
 /** Takes the id of an amount, and keeps `reach` characters on either side. Empty if its offset does not lead to it. */

@@ -1,7 +1,7 @@
 // Says how two sums stand to each other, and which of them a later reading or another body overrules.
-import type { Claim } from '../../extractors/assemble/same/claim.ts';
-import { compare, proposalDays } from '../../extractors/assemble/same/compare.ts';
-import type { Relation } from '../../extractors/assemble/same/pair.ts';
+import type { Claim } from '#extractors/assemble/same/claim.ts';
+import { compare, proposalDays } from '#extractors/assemble/same/compare.ts';
+import type { Relation } from '#extractors/assemble/same/pair.ts';
 import { termsOf } from '../facets/terms.ts';
 import { rules } from './rules.ts';
 import { type Titled, titleMatch } from './titles.ts';

@@ -1,8 +1,8 @@
 // Keeps the claim of each amount, so that linking compares plain values and reads no text.
 import type { DatabaseSync } from 'node:sqlite';
-import { claimsOf } from '../../extractors/assemble/same/record-claims.ts';
-import { lexiconFor } from '../../extractors/languages/languages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { claimsOf } from '#extractors/assemble/same/record-claims.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { DocumentRows } from '../rows/record-rows.ts';
 
 export const claimsDefinition =

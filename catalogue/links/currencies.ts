@@ -1,7 +1,7 @@
 // Gives an organization's default or usual currency to the sums that name none.
 import type { DatabaseSync } from 'node:sqlite';
-import { assumedCurrency } from '../../extractors/parse/amounts/shared-signs.ts';
-import { sharedSigns } from '../../extractors/text/international.ts';
+import { assumedCurrency } from '#extractors/parse/amounts/shared-signs.ts';
+import { sharedSigns } from '#extractors/text/international.ts';
 import { memoised } from '../memoised.ts';
 import { noteMeetings } from './business/tables.ts';
 import { isInMeeting } from './people/group.ts';

@@ -1,6 +1,6 @@
 // Resolves a reference such as "It goes to the finance committee on 6 December" to an item of that meeting.
 
-import { jaccardIndex } from '../../extractors/text/similarity.ts';
+import { jaccardIndex } from '#extractors/text/similarity.ts';
 import { stemOf } from '../search/stems.ts';
 import { numberKey } from './cases.ts';
 import { nameWords } from './names.ts';

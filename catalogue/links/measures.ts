@@ -1,11 +1,11 @@
 // Reads the number of an ordinance, resolution or other measure.
 //
 //   Second reading of Ordinance No. 2024-14      Ek moved to adopt Resolution 24-7.      ~Repeal of Ordinance 2019-03~
-import { cuesIn } from '../../extractors/assemble/details/words.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, phraseMatcher } from '../../extractors/text/phrases/matcher.ts';
-import { kindOf } from '../../schemas/decision.ts';
-import type { Decision, Item } from '../../schemas/record.ts';
+import { cuesIn } from '#extractors/assemble/details/words.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { kindOf } from '#schemas/decision.ts';
+import type { Decision, Item } from '#schemas/record.ts';
 import type { MeasureKind } from '../decisions/filter-names.ts';
 import { memoised } from '../memoised.ts';
 import { wordList } from '../word-lists.ts';

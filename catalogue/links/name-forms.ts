@@ -1,6 +1,6 @@
 // Splits a printed name into given names and surname, and compares the forms of one name.
-import { skeletonOf } from '../../extractors/text/look-alikes.ts';
-import { liesWithin, withinOneEdit } from '../../extractors/text/similarity.ts';
+import { skeletonOf } from '#extractors/text/look-alikes.ts';
+import { liesWithin, withinOneEdit } from '#extractors/text/similarity.ts';
 import { memoised } from '../memoised.ts';
 import { wordList } from '../word-lists.ts';
 import { nameWords } from './names.ts';

@@ -1,5 +1,5 @@
 // Normalises names to keys that match across spellings.
-import { withoutDiacritics } from '../../extractors/text/normalisation.ts';
+import { withoutDiacritics } from '#extractors/text/normalisation.ts';
 import { memoised } from '../memoised.ts';
 
 /** Conventional ASCII transliterations. */

@@ -1,5 +1,5 @@
 // Finds the words of a title that number its meeting: "the Fortieth Meeting", "Einundvierzigste Sitzung".
-import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
 import { memoised } from '../memoised.ts';
 import { wordsOf } from '../search/folding.ts';
 

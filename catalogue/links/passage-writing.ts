@@ -1,6 +1,6 @@
 // Finds the earlier readings of each decision on a measure. A measure is adopted once, so an earlier passage is a step.
 import type { DatabaseSync } from 'node:sqlite';
-import type { DecisionKind, Outcome } from '../../schemas/record.ts';
+import type { DecisionKind, Outcome } from '#schemas/record.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { adopted } from '../outcomes.ts';
 import type { Treatment } from './business/items.ts';

@@ -1,7 +1,7 @@
 // Gives all spellings of a payee one id: "Holm & Sons, Inc." and "HOLM AND SONS" are `holmsons`.
-import { payeeWords, withoutStops } from '../../extractors/assemble/details/payees/words.ts';
-import { lexiconFor } from '../../extractors/languages/languages.ts';
-import { fold, withoutAccents } from '../../extractors/text/folding.ts';
+import { payeeWords, withoutStops } from '#extractors/assemble/details/payees/words.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import { fold, withoutAccents } from '#extractors/text/folding.ts';
 
 /** Letters. A shorter word at the start of a name is more likely its initials than a legal form. */
 const minLeadingForm = 3;

@@ -1,10 +1,10 @@
 // Detects which reading of a measure an item is.
 //
 //   4. Ordinance 2024-07, a new fire engine – FIRST READING        Moved to approve on second reading …
-import { type Cue, cuesIn } from '../../extractors/assemble/details/words.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { phraseMatcher } from '../../extractors/text/phrases/matcher.ts';
-import type { Item } from '../../schemas/record.ts';
+import { type Cue, cuesIn } from '#extractors/assemble/details/words.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Item } from '#schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { adopted } from '../outcomes.ts';
 import { wordList } from '../word-lists.ts';

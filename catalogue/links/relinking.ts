@@ -1,6 +1,6 @@
 // Recomputes the bodies, versions, papers, people, cases and sums that a change affects.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Checked } from '../../pipeline/public/protected-store.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
 import { fullBodyNames, writeApprovals } from '../check-up/missing/approval-writing.ts';
 import { writeVersions } from '../versions/writing.ts';
 import { withSignatures } from './bodies/kept.ts';

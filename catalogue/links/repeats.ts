@@ -2,8 +2,8 @@
 //
 //   12 March   Resolved to accept the quotation of Ek Roofing of £1,500 plus VAT for the hall roof.
 //    9 April   1043  Ek Roofing  Hall roof  £1,800.00
-import { is, type Words } from '../../extractors/assemble/same/claim.ts';
-import { type Comparison, compare, contractDays, reasons } from '../../extractors/assemble/same/compare.ts';
+import { is, type Words } from '#extractors/assemble/same/claim.ts';
+import { type Comparison, compare, contractDays, reasons } from '#extractors/assemble/same/compare.ts';
 import { type Exclusion, type Grant, type LeftOut, maxCandidates, relationOf } from './amounts.ts';
 
 export interface Repeats {

@@ -1,5 +1,5 @@
 // Thresholds for linking documents.
-import { proposalDays } from '../../extractors/assemble/same/compare.ts';
+import { proposalDays } from '#extractors/assemble/same/compare.ts';
 
 export const rules = {
   /** Full names that two meetings of an unnamed organization must share to be of one body: two may be chance or staff. */

@@ -1,10 +1,10 @@
 // Stores the few facts of each meeting that body resolution compares, so that an update need not read records again.
 
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { type Fingerprint, fingerprintOf } from '../../extractors/annotators/profile/template/fingerprint.ts';
-import { judgementThresholds } from '../../extractors/judgement/thresholds.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { type Fingerprint, fingerprintOf } from '#extractors/annotators/profile/template/fingerprint.ts';
+import { judgementThresholds } from '#extractors/judgement/thresholds.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { bodyPrefixesIn } from './bodies/body-prefixes.ts';
 import { spellingsIn } from './bodies/capitals.ts';

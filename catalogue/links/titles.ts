@@ -3,7 +3,7 @@
 //   Demolishing the old footbridge (proposed by Cllr Quill)
 //   Approval of the demolition of the old footbridge – second reading (continued from 4 June)
 
-import { fold } from '../../extractors/text/folding.ts';
+import { fold } from '#extractors/text/folding.ts';
 import { termsOf } from '../facets/terms.ts';
 import { memoised } from '../memoised.ts';
 import { foldWord, tokensOf, wordsOf } from '../search/folding.ts';

@@ -1,9 +1,9 @@
 // The indexer process: keeps one catalogue file up to date for a server, which restarts it after an error.
 import PQueue from 'p-queue';
-import { serve } from '../../pipeline/processes/child.ts';
-import type { CallContext } from '../../pipeline/processes/protocol.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { serve } from '#pipeline/system/processes/child.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
 import { type Update, type UpdateOptions, updateCatalogue } from '../update.ts';
 import { followEdits, followRunLogs, scanStore } from './detection.ts';
 import { warmUp } from './warm-up.ts';

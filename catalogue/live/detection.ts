@@ -1,10 +1,10 @@
 // Finds the documents that other processes have changed in a store.
 import path from 'node:path';
-import { editedSince } from '../../pipeline/store/edits/recent.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, readRecord } from '../../pipeline/store/records/repository.ts';
-import { eventsOfRun } from '../../pipeline/store/records/run-log.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { editedSince } from '#pipeline/store/edits/recent.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, readRecord } from '#pipeline/store/records/repository.ts';
+import { eventsOfRun } from '#pipeline/store/records/run-log.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { changesFor, sourcesOf } from '../changes.ts';
 import { readSnapshot } from './snapshot.ts';
 

@@ -1,10 +1,10 @@
 // The server's side of an indexer process. SQLite is synchronous, so updates in the server would stall its requests.
 import { setTimeout } from 'node:timers/promises';
-import { compilerFlags } from '../../pipeline/config/compiler-flags.ts';
-import { programPath } from '../../pipeline/config/installation.ts';
-import { onPinnedRuntime } from '../../pipeline/config/runtime.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { type Child, forkChild } from '../../pipeline/processes/parent.ts';
+import { compilerFlags } from '#pipeline/system/config/compiler-flags.ts';
+import { programPath } from '#pipeline/system/config/installation.ts';
+import { onPinnedRuntime } from '#pipeline/system/config/runtime.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type Child, forkChild } from '#pipeline/system/processes/parent.ts';
 import type { UpdateOptions } from '../update.ts';
 import type { IndexerMethods, IndexerProgress, IndexerSettings } from './child.ts';
 

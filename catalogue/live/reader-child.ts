@@ -1,5 +1,5 @@
 // A reader process: answers the slow queries of a server, one at a time.
-import { serve } from '../../pipeline/processes/child.ts';
+import { serve } from '#pipeline/system/processes/child.ts';
 import { type SlowQuery, slowQueries } from './slow-queries.ts';
 import { readSnapshot } from './snapshot.ts';
 

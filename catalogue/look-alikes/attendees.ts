@@ -1,5 +1,5 @@
 // Decides whether a correction of an attendee holds for the same name in another meeting. The name alone does not say so.
-import { overlaps } from '../../extractors/text/span.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import type { Example } from './examples.ts';
 import type { Place } from './facts.ts';
 import type { Places } from './places.ts';

@@ -1,9 +1,9 @@
 // Finds the wordings that are in doubt in many meetings. Settling one example offers the others as its look-alikes.
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
-import { sureKind } from '../../schemas/decision.ts';
-import type { RecurringDoubt } from '../../schemas/edits/look-alikes.ts';
+import { lowConfidence } from '#extractors/confidence/low-confidence.ts';
+import { sureKind } from '#schemas/decision.ts';
+import type { RecurringDoubt } from '#schemas/edits/look-alikes.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { paperKinds } from '../links/papers/documents.ts';
 import { factReader, isInDoubt } from './facts.ts';

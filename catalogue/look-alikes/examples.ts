@@ -2,12 +2,12 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { isDeepStrictEqual } from 'node:util';
-import type { LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
-import { changedValues } from '../../extractors/assemble/typed-values.ts';
-import type { Anchor } from '../../schemas/edits/anchor.ts';
-import type { FactValues, Target } from '../../schemas/edits/correction.ts';
-import { type LookAlike, type Reading, reading } from '../../schemas/edits/look-alikes.ts';
-import type { SumChange } from '../../schemas/edits/sum-change.ts';
+import type { LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
+import { changedValues } from '#extractors/assemble/typed-values.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
+import type { FactValues, Target } from '#schemas/edits/correction.ts';
+import { type LookAlike, type Reading, reading } from '#schemas/edits/look-alikes.ts';
+import type { SumChange } from '#schemas/edits/sum-change.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { DisputeRow } from '../tables/documents.ts';
 import { comparedRoles } from './facts.ts';

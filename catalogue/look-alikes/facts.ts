@@ -1,8 +1,8 @@
 // Loads the facts that can have look-alikes from the catalogue, each with its wording.
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
-import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
-import { sureKind } from '../../schemas/decision.ts';
-import type { LookAlike } from '../../schemas/edits/look-alikes.ts';
+import { lowConfidence } from '#extractors/confidence/low-confidence.ts';
+import { sureKind } from '#schemas/decision.ts';
+import type { LookAlike } from '#schemas/edits/look-alikes.ts';
 import { memoised } from '../memoised.ts';
 import { aroundAmount, wordingOf, wordsOf } from './wording.ts';
 

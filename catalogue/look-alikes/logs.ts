@@ -1,14 +1,14 @@
 // Reads the corrections of all meetings, and groups those that were made from look-alikes into their batches.
 
 import { Readable } from 'node:stream';
-import { correctionLog, type LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
-import { inputsIn } from '../../pipeline/edits/plan.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, listedMeetings } from '../../pipeline/store/records/repository.ts';
-import { inputsOfVersion } from '../../pipeline/store/records/versions.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import type { Batch } from '../../schemas/edits/look-alikes.ts';
+import { correctionLog, type LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
+import { inputsIn } from '#pipeline/stages/edits/plan.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, listedMeetings } from '#pipeline/store/records/repository.ts';
+import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { Batch } from '#schemas/edits/look-alikes.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { asFactChange, quoteOf, readingOf } from './examples.ts';

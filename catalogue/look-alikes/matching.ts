@@ -1,6 +1,6 @@
 // Finds the places that resemble an example, and decides which of them are sure to need the same correction.
 
-import type { Reading } from '../../schemas/edits/look-alikes.ts';
+import type { Reading } from '#schemas/edits/look-alikes.ts';
 import { attendeeTest, lineAround } from './attendees.ts';
 import type { Example } from './examples.ts';
 import { isInDoubt, type Place } from './facts.ts';

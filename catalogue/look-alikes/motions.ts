@@ -1,12 +1,12 @@
 // Reads the text around a decision, because its own words may say neither what was moved nor whether it was carried.
-import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
-import { decisionMatchers } from '../../extractors/parse/decisions/matchers.ts';
-import { resultMatchers } from '../../extractors/parse/decisions/rulings.ts';
-import { countsIn } from '../../extractors/parse/votes/counts.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { findPhrases, hasPhrase } from '../../extractors/text/phrases/matcher.ts';
-import { wordKeys } from '../../extractors/text/phrases/word-keys.ts';
-import { overlaps, type Span } from '../../extractors/text/span.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { countsIn } from '#extractors/parse/votes/counts.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
 import { ineffective } from '../outcomes.ts';
 import type { Example } from './examples.ts';
 import type { Place } from './facts.ts';

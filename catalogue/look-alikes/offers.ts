@@ -2,11 +2,11 @@
 
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import type { LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
-import { overlaps } from '../../extractors/text/span.ts';
-import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { BatchMark, LookAlike, Offer } from '../../schemas/edits/look-alikes.ts';
+import type { LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
+import { overlaps } from '#extractors/text/span.ts';
+import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { BatchMark, LookAlike, Offer } from '#schemas/edits/look-alikes.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { memoised } from '../memoised.ts';

@@ -1,10 +1,10 @@
 // Finds facts and passages in one organisation's meetings by their wording.
 import type { DatabaseSync } from 'node:sqlite';
-import { hull } from '../../extractors/annotations/spans.ts';
-import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { sentencesIn } from '../../extractors/text/sentences.ts';
-import { overlaps, type Span } from '../../extractors/text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { memoised } from '../memoised.ts';
 import { type FactReader, factReader, inItem, type Place } from './facts.ts';

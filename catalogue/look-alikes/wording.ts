@@ -1,6 +1,6 @@
 // Compares the wording of two places, apart from what a template leaves blank: figures, months and attendees' names.
-import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
-import { fold } from '../../extractors/text/folding.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { fold } from '#extractors/text/folding.ts';
 
 const blank = '0';
 

@@ -3,10 +3,10 @@
 //   searches/<id>/000001.json
 //   removed-search/<id>.json      the one that was removed last
 import { hash } from 'node:crypto';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { padded } from '../../pipeline/store/records/history.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { padded } from '#pipeline/store/records/history.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { foldCase } from '../browse/parameters.ts';
 import { type FollowedSearch, followRequest } from './schema.ts';
 

@@ -1,8 +1,8 @@
 // Says what has come into the archive since a moment. A file is as old as its first arrival, however often it is read.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { awaitsApproval, standingOf } from '../../pipeline/public/standing.ts';
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import { awaitsApproval, standingOf } from '#pipeline/public/standing.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { inOrganization, organizationField } from '../organizations.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';

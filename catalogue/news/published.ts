@@ -1,5 +1,5 @@
 // The followed searches that the public may see.
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { readSearches } from './followed.ts';
 import type { FollowedSearch } from './schema.ts';
 

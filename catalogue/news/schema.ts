@@ -1,9 +1,9 @@
 // What is new in an archive, and the searches that its users follow.
 
 import * as z from 'zod';
-import { organizationFilter, shownOrganization } from '../../schemas/organization.ts';
-import { lostItems } from '../../schemas/replacement.ts';
-import { lostCorrection } from '../../schemas/versions.ts';
+import { organizationFilter, shownOrganization } from '#schemas/organization.ts';
+import { lostItems } from '#schemas/replacement.ts';
+import { lostCorrection } from '#schemas/versions.ts';
 import { caseTimeline } from '../browse/cases.ts';
 import { itemsQuery } from '../browse/matching-items.ts';
 import { optionalText, pageSize } from '../browse/parameters.ts';

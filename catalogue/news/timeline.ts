@@ -1,7 +1,7 @@
 // Gives the hits of a followed search as the steps of a case.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { filtersOf, type ItemsQuery, matchingItems } from '../browse/matching-items.ts';
 import { type Step, stepReader } from '../case-thread.ts';
 import { organizationTest } from '../organizations.ts';

@@ -2,12 +2,12 @@
 //
 //   Contract with the Confidential Shredding Company, 2019   →   "Confidential Shredding Company"
 import { hash } from 'node:crypto';
-import { signalOf } from '../../extractors/languages/closures/signals.ts';
-import { isClosedDocument } from '../../extractors/privacy/closures/closed-text.ts';
-import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { Closure } from '../../schemas/closure.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { signalOf } from '#extractors/languages/closures/signals.ts';
+import { isClosedDocument } from '#extractors/privacy/closures/closed-text.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { wordsOf } from '../look-alikes/wording.ts';
 import { textOfItem } from './item-text.ts';
 

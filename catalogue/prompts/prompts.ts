@@ -1,13 +1,13 @@
 // Lists the privacy prompts that recur in an archive, their places, and the items that were made public together.
 import type { DatabaseSync } from 'node:sqlite';
-import { hull } from '../../extractors/annotations/spans.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readVerifiedText } from '../../pipeline/store/records/repository.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import type { Opening, Prompt, PromptPlace } from '../../schemas/edits/prompts.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readVerifiedText } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { Opening, Prompt, PromptPlace } from '#schemas/edits/prompts.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
 import type { Logs } from '../look-alikes/logs.ts';

@@ -1,11 +1,11 @@
 // Writes the contact details and closures of a meeting that may also be asked about in other meetings.
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import { closedTextTest, isClosedDocument } from '../../extractors/privacy/closures/closed-text.ts';
-import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import { contactId, publicContacts } from '../../pipeline/review/corrections/contacts.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { closedTextTest, isClosedDocument } from '#extractors/privacy/closures/closed-text.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { contactId, publicContacts } from '#pipeline/jobs/review/corrections/contacts.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { closedPlaces } from './closures.ts';
 
 /** `text` is the canonical text. */

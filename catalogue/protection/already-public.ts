@@ -1,8 +1,8 @@
 // Reduces a meeting to what people have hidden in it, which is all that a file that is already public inherits.
-import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { isInheritedWording } from '../../pipeline/edits/added-corrections.ts';
-import { withoutWording } from '../../pipeline/public/wording.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { withoutWording } from '#pipeline/public/wording.ts';
+import { isInheritedWording } from '#pipeline/stages/edits/added-corrections.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Meeting, Protection } from './meeting.ts';
 import type { ClosedListing } from './papers/closed.ts';
 

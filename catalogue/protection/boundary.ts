@@ -1,11 +1,11 @@
 // The one way by which text leaves for the public or for a model. It brings masks and closures up to date, and gives
 // the proof of that which every output requires. See docs/architecture.md#protecting-hidden-text.
 import PQueue from 'p-queue';
-import type { Checked, CheckedDocument, Protect, ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import type { Archive } from '../../pipeline/review/corrections/save.ts';
-import { requireAppliedMasks } from '../../pipeline/store/edits/archive-masks.ts';
-import { editedSince } from '../../pipeline/store/edits/recent.ts';
-import { documentState } from '../../pipeline/store/records/repository.ts';
+import type { Archive } from '#pipeline/jobs/review/corrections/save.ts';
+import type { Checked, CheckedDocument, Protect, ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { requireAppliedMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { editedSince } from '#pipeline/store/edits/recent.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
 import type { ReadCatalogue } from '../database.ts';
 import type { Inheritance } from './inherit.ts';
 import { markStale, type OnReadAgain, openRereading } from './read-again.ts';

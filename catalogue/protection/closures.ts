@@ -1,13 +1,13 @@
 // Finds the closed items and attachments of one version of a meeting in the text of another.
-import { textKey } from '../../extractors/annotations/quotes.ts';
-import { hull, spansIn } from '../../extractors/annotations/spans.ts';
-import type { LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
-import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
-import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { covers } from '../../extractors/privacy/masks/matches.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import { isEntryClosure } from '../../pipeline/edits/added-corrections.ts';
-import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import type { LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
+import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { covers } from '#extractors/privacy/masks/matches.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { isEntryClosure } from '#pipeline/stages/edits/added-corrections.ts';
+import type { Attachment, Item, MinutesRecord } from '#schemas/record.ts';
 import { hiddenAt, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
 import { branchesOf, type Relation, spanOf } from './relation.ts';
 

@@ -3,23 +3,23 @@
 // It also withholds the files of closed attachments, and masks in an original what its PDF blacks out.
 // They are saved as corrections, so they outlive the version that they came from, and a person can undo each.
 
-import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import { addedCorrection, carriedCorrection, unplacedMask } from '../../pipeline/edits/added-corrections.ts';
-import type { LaidOutRecord } from '../../pipeline/edits/targets.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { CheckedDocument, Hold } from '../../pipeline/public/protected-store.ts';
-import { anchorEdits, positionOf } from '../../pipeline/review/corrections/changes.ts';
-import { maskChange } from '../../pipeline/review/corrections/publication.ts';
-import type { Archive } from '../../pipeline/review/corrections/save.ts';
-import { readCorrections, withLayout } from '../../pipeline/review/corrections/state.ts';
-import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
-import { appendInput, readInputs } from '../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { survivingText } from '../../pipeline/store/records/quarantine.ts';
-import { documentState } from '../../pipeline/store/records/repository.ts';
-import { inputsOfVersion } from '../../pipeline/store/records/versions.ts';
-import { ignoreReadOnly, orCorruption } from '../../pipeline/system-errors.ts';
-import type { Change } from '../../schemas/edits/correction.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { anchorEdits, positionOf } from '#pipeline/jobs/review/corrections/changes.ts';
+import { maskChange } from '#pipeline/jobs/review/corrections/publication.ts';
+import type { Archive } from '#pipeline/jobs/review/corrections/save.ts';
+import { readCorrections, withLayout } from '#pipeline/jobs/review/corrections/state.ts';
+import type { CheckedDocument, Hold } from '#pipeline/public/protected-store.ts';
+import { addedCorrection, carriedCorrection, unplacedMask } from '#pipeline/stages/edits/added-corrections.ts';
+import type { LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
+import { readArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { survivingText } from '#pipeline/store/records/quarantine.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
+import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { ignoreReadOnly, orCorruption } from '#pipeline/system/system-errors.ts';
+import type { Change } from '#schemas/edits/correction.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
 import { isNamedDraft } from '../links/papers/names.ts';

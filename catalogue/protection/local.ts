@@ -1,8 +1,8 @@
 // Opens the boundary for a process that has no live catalogue, such as a command, a worker or the library.
 import PQueue from 'p-queue';
-import type { Protect } from '../../pipeline/public/protected-store.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { openRebuilder, type Rebuilder } from '../../pipeline/workers/rebuild.ts';
+import { openRebuilder, type Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import type { Protect } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { requireSnapshot } from '../live/snapshot.ts';
 import { catalogueFileOrTemporary } from '../location.ts';
 import { updateCatalogue } from '../update.ts';

@@ -1,15 +1,15 @@
 // Collects the words of every mask in a store, to check text that belongs to no document.
-import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import { matchesIn, type Searchable, searchable } from '../../extractors/privacy/masks/matches.ts';
-import type { Match } from '../../extractors/privacy/masks/person-names.ts';
-import { nameWordsIn } from '../../extractors/privacy/masks/spellings.ts';
-import { labelledNumbersIn } from '../../extractors/privacy/personal-numbers/labelled-numbers.ts';
-import { personalNumbersIn } from '../../extractors/privacy/personal-numbers/personal-number-forms.ts';
-import { isAttachmentHold } from '../../pipeline/edits/added-corrections.ts';
-import type { CheckedDocument, ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { matchesIn, type Searchable, searchable } from '#extractors/privacy/masks/matches.ts';
+import type { Match } from '#extractors/privacy/masks/person-names.ts';
+import { nameWordsIn } from '#extractors/privacy/masks/spellings.ts';
+import { labelledNumbersIn } from '#extractors/privacy/personal-numbers/labelled-numbers.ts';
+import { personalNumbersIn } from '#extractors/privacy/personal-numbers/personal-number-forms.ts';
+import type { CheckedDocument, ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { isAttachmentHold } from '#pipeline/stages/edits/added-corrections.ts';
+import { readArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { limits } from '../limits.ts';
 import { readAhead } from '../read-ahead.ts';
 

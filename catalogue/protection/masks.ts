@@ -1,15 +1,15 @@
 // Finds the masks of one version of a meeting in the text of another.
-import { overlap, spansIn } from '../../extractors/annotations/spans.ts';
-import { matchesIn } from '../../extractors/privacy/masks/matches.ts';
-import { merged } from '../../extractors/privacy/masks/occurrences.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import { addedWords, type TextWord, wordsIn } from '../../extractors/text/word-changes.ts';
+import { overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { matchesIn } from '#extractors/privacy/masks/matches.ts';
+import { merged } from '#extractors/privacy/masks/occurrences.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { addedWords, type TextWord, wordsIn } from '#extractors/text/word-changes.ts';
 import {
   isAttachmentHold,
   isEntryClosure,
   isRedactionMask,
   isReturnHold,
-} from '../../pipeline/edits/added-corrections.ts';
+} from '#pipeline/stages/edits/added-corrections.ts';
 import { hiddenAt, isMasked, isPassedOn, keyOf, type Meeting, type Protection } from './meeting.ts';
 import type { Relation } from './relation.ts';
 

@@ -1,17 +1,17 @@
 // What the inheritance of masks and closures knows of a meeting, and what it asks to be hidden there.
 import { hash } from 'node:crypto';
-import { correctionLog, type LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
-import { covers, type Searchable, searchable } from '../../extractors/privacy/masks/matches.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import { isReturnHold } from '../../pipeline/edits/added-corrections.ts';
-import { inputsIn } from '../../pipeline/edits/plan.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, listedMeetings, readRecord, readText } from '../../pipeline/store/records/repository.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import type { Correction } from '../../schemas/edits/correction.ts';
-import type { DocumentInput, MeetingRange } from '../../schemas/edits/input.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { correctionLog, type LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
+import { covers, type Searchable, searchable } from '#extractors/privacy/masks/matches.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { isReturnHold } from '#pipeline/stages/edits/added-corrections.ts';
+import { inputsIn } from '#pipeline/stages/edits/plan.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, listedMeetings, readRecord, readText } from '#pipeline/store/records/repository.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { Correction } from '#schemas/edits/correction.ts';
+import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export interface Meeting extends Searchable {
   readonly record: MinutesRecord;

@@ -1,4 +1,4 @@
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { hiddenByPeople, isClosedIn, markedAsPersonal } from './already-public.ts';
 import { inheritedClosures, isMereAgenda } from './closures.ts';
 import { inheritedMasks } from './masks.ts';

@@ -1,11 +1,11 @@
 // Extends a mask on one spelling of a merged payee to all of its spellings.
 import type { DatabaseSync } from 'node:sqlite';
-import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import { matchesIn, searchable } from '../../extractors/privacy/masks/matches.ts';
-import { isRedactionMask } from '../../pipeline/edits/added-corrections.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { matchesIn, searchable } from '#extractors/privacy/masks/matches.ts';
+import { isRedactionMask } from '#pipeline/stages/edits/added-corrections.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { typedWords } from '../search/folding.ts';

@@ -1,13 +1,13 @@
 // Replaces the records of earlier releases before they are published, because they may show what today's rules hide.
 import os from 'node:os';
 import PQueue from 'p-queue';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Checked, CheckedDocument } from '../../pipeline/public/protected-store.ts';
-import { isOutdated } from '../../pipeline/store/records/versions.ts';
-import { isReadOnly } from '../../pipeline/system-errors.ts';
-import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
+import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import type { Checked, CheckedDocument } from '#pipeline/public/protected-store.ts';
+import { isOutdated } from '#pipeline/store/records/versions.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isReadOnly } from '#pipeline/system/system-errors.ts';
 
 /** Marks the documents that may be public, but have the record of an earlier release. */
 export function markStale(documents: Record<string, CheckedDocument>): Record<string, CheckedDocument> {

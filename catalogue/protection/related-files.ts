@@ -1,7 +1,7 @@
 // Finds the files that must hide something for the sake of another: closed attachments, and originals of redacted PDFs.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { digestOfEvidence } from '../links/papers/evidence.ts';
 import { readSnapshot } from '../live/snapshot.ts';
 import { catalogueFileOf } from '../location.ts';

@@ -1,9 +1,9 @@
 // Says what one document of a meeting must have of another's text. An extract has only one item of the whole minutes.
-import { textKey } from '../../extractors/annotations/quotes.ts';
-import { hull } from '../../extractors/annotations/spans.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { Item } from '../../schemas/record.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { Item } from '#schemas/record.ts';
 import type { Meeting } from './meeting.ts';
 
 export interface Extract {

@@ -1,8 +1,8 @@
 // Extends the mask of a name to the other spellings that the catalogue links to the same person.
 import type { DatabaseSync } from 'node:sqlite';
-import { overlap } from '../../extractors/annotations/spans.ts';
-import { matchesIn } from '../../extractors/privacy/masks/matches.ts';
-import { merged } from '../../extractors/privacy/masks/occurrences.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import { matchesIn } from '#extractors/privacy/masks/matches.ts';
+import { merged } from '#extractors/privacy/masks/occurrences.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { fullness, mayStandFor, nameForm } from '../links/name-forms.ts';
 import { expandQuery } from '../search/expansion.ts';

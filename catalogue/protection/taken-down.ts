@@ -1,9 +1,9 @@
 // Finds the documents that their publisher has taken down, and that nobody has approved since.
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import type { CheckedDocument } from '../../pipeline/public/protected-store.ts';
-import { readTakeDowns } from '../../pipeline/store/edits/take-downs.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { inputsOfVersion } from '../../pipeline/store/records/versions.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import type { CheckedDocument } from '#pipeline/public/protected-store.ts';
+import { readTakeDowns } from '#pipeline/store/edits/take-downs.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
 import { approvalsIn } from '../versions/taking-over/corrections.ts';
 import { readProtected } from './meeting.ts';
 

@@ -1,6 +1,6 @@
 // Keeps masked words out of the text that users type into link edits, such as names and offices. No record holds that
 // text, so the public view does not cover it.
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { type LinkEdit, readEdits } from '../links/edits/repository.ts';
 
 /** These hold only codes and digests. Any other text counts as typed, so a new field is covered without being listed. */

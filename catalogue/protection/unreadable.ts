@@ -1,6 +1,6 @@
 // Finds the meetings that may be versions of a document whose record is lost, which the catalogue therefore cannot link.
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { survivingText } from '../../pipeline/store/records/quarantine.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { survivingText } from '#pipeline/store/records/quarantine.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { typedWords } from '../search/folding.ts';
 import { meetingsWith } from './spellings.ts';

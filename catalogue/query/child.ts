@@ -1,9 +1,9 @@
 // Entry point of the process that runs one SQL query, so that the query can be killed.
 
 import type { SQLOutputValue } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { serve } from '../../pipeline/processes/child.ts';
-import type { RemoteError } from '../../pipeline/processes/protocol.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { serve } from '#pipeline/system/processes/child.ts';
+import type { RemoteError } from '#pipeline/system/processes/protocol.ts';
 import { openForReading, requireVersion } from '../database.ts';
 import { refuseInternalTables, restrictToReads } from './permissions.ts';
 

@@ -1,6 +1,6 @@
 // Restricts a SQLite connection to reading.
 import { constants, type DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 const reading: ReadonlySet<number> = new Set([
   constants.SQLITE_SELECT,

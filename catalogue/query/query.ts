@@ -1,8 +1,8 @@
 // Runs a SQL query in a read-only child process with a time limit.
 import { addAbortListener } from 'node:events';
-import { programPath } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { forkChild } from '../../pipeline/processes/parent.ts';
+import { programPath } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { forkChild } from '#pipeline/system/processes/parent.ts';
 import { limits } from '../limits.ts';
 import type { Answer, Query, QueryMethods } from './child.ts';
 

@@ -1,5 +1,5 @@
 // Gives the value of a `confirmed_by` column.
-import { type Confirmable, confirmerOf, mainFields } from '../../schemas/confirmation.ts';
+import { type Confirmable, confirmerOf, mainFields } from '#schemas/confirmation.ts';
 
 export function confirmedBy(fact: Confirmable, role: keyof typeof mainFields): 'person' | 'model' | null {
   const confirmer = confirmerOf(fact, mainFields[role]);

@@ -1,8 +1,8 @@
 // Builds the rows of an item's decisions and votes, and of their details.
 
-import { isConfirmed } from '../../schemas/confirmation.ts';
-import { kindOf } from '../../schemas/decision.ts';
-import type { Amount, Decision, Item, Vote } from '../../schemas/record.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import { kindOf } from '#schemas/decision.ts';
+import type { Amount, Decision, Item, Vote } from '#schemas/record.ts';
 import { decisionMeasures, measureKindOf } from '../links/measures.ts';
 import { isListedParty, partyKey } from '../links/parties.ts';
 import { payeeIdOf } from '../links/payee-ids.ts';

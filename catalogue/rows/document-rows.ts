@@ -1,13 +1,13 @@
 // Builds the document, failure and issue rows.
 
 import { hash } from 'node:crypto';
-import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import { isWithheld } from '../../pipeline/public/view.ts';
-import { summarise } from '../../pipeline/store/records/summary.ts';
-import { recurrenceOf } from '../../schemas/dispute.ts';
-import type { Failure } from '../../schemas/failure.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { isWithheld } from '#pipeline/public/view.ts';
+import { transcribedBy } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import { summarise } from '#pipeline/store/records/summary.ts';
+import { recurrenceOf } from '#schemas/dispute.ts';
+import type { Failure } from '#schemas/failure.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { DisputeRow, DocumentRow, FailureRow, IssueRow } from '../tables/documents.ts';
 import type { Ids } from './ids.ts';
 import { placeOf } from './places.ts';

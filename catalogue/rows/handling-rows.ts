@@ -1,6 +1,6 @@
 // Builds the history, referral and action rows of an item.
-import { personFinder } from '../../extractors/parse/people/person-finder.ts';
-import type { Attendance, Item } from '../../schemas/record.ts';
+import { personFinder } from '#extractors/parse/people/person-finder.ts';
+import type { Attendance, Item } from '#schemas/record.ts';
 import type { ActionRow, HistoryRow, ReferralRow } from '../tables/handling.ts';
 import type { Ids } from './ids.ts';
 import { placeOf } from './places.ts';

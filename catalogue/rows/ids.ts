@@ -1,5 +1,5 @@
 // Makes record ids unique in the catalogue by prefixing the document id.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export interface Ids {
   /** `i3` → `<document>.i3`. */

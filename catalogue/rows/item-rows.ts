@@ -1,6 +1,6 @@
 // Builds the item, section and attachment rows.
 
-import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
+import type { Attachment, Item, MinutesRecord } from '#schemas/record.ts';
 import { mentionsOf } from '../facets/mentions.ts';
 import { ownMeasureOf } from '../links/measures.ts';
 import { readingOf } from '../links/readings.ts';

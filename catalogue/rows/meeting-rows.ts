@@ -1,7 +1,7 @@
 // Builds the meeting and attendance rows.
-import { confirmerOf, isConfirmed } from '../../schemas/confirmation.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { confirmerOf, isConfirmed } from '#schemas/confirmation.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { partyKey } from '../links/parties.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
 import { confirmedBy } from './confirmed-by.ts';

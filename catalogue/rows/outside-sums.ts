@@ -3,12 +3,12 @@
 //   6. Claims      General fund $212,400.16      Motion to approve. Carried.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { decisionOn } from '../../extractors/assemble/details/amounts/verdicts.ts';
-import { lexiconFor } from '../../extractors/languages/languages.ts';
-import { type Money, moneyIn } from '../../extractors/parse/amounts/amounts.ts';
-import { assumedCurrency } from '../../extractors/parse/amounts/shared-signs.ts';
-import { isConfirmed } from '../../schemas/confirmation.ts';
-import type { Amount, Decision, Item, MinutesRecord } from '../../schemas/record.ts';
+import { decisionOn } from '#extractors/assemble/details/amounts/verdicts.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import { type Money, moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { assumedCurrency } from '#extractors/parse/amounts/shared-signs.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import type { Amount, Decision, Item, MinutesRecord } from '#schemas/record.ts';
 import { mostFrequent } from '../links/frequency.ts';
 import { adopted } from '../outcomes.ts';
 import { excerpt } from '../search/texts.ts';

@@ -1,7 +1,7 @@
 // Builds the rows of the text that belongs to no item, from the canonical text.
-import type { Span } from '../../extractors/text/span.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { PassageRow } from '../tables/items.ts';
 
 type Passage = Span & Pick<PassageRow, 'page_start' | 'page_end'>;

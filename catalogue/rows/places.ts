@@ -1,6 +1,6 @@
 // Converts evidence to the location columns.
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Item } from '../../schemas/record.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Item } from '#schemas/record.ts';
 
 interface Place {
   readonly page: number | null;

@@ -1,5 +1,5 @@
 // Builds all catalogue rows of a record.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { keywordsOf } from '../facets/keywords.ts';
 import type {
   AmountRow,

@@ -2,15 +2,15 @@
 //
 //   Ek moved to sell the boat. For: 2. Against: 5.        Ek moved to deny the permit. Carried.        Rejected.
 //   failed                                                refused                                      unknown
-import { detailWords } from '../../extractors/assemble/details/words.ts';
-import { lexiconFor } from '../../extractors/languages/languages.ts';
-import type { Lexicon } from '../../extractors/languages/lexicon.ts';
-import { decisionMatchers } from '../../extractors/parse/decisions/matchers.ts';
-import { actOf, mayRefuse, opensWithRefusal } from '../../extractors/parse/decisions/refusal.ts';
-import { isDefeat, rulingIn } from '../../extractors/parse/decisions/rulings.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { hasPhrase } from '../../extractors/text/phrases/matcher.ts';
-import type { Decision, Item, Vote } from '../../schemas/record.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { actOf, mayRefuse, opensWithRefusal } from '#extractors/parse/decisions/refusal.ts';
+import { isDefeat, rulingIn } from '#extractors/parse/decisions/rulings.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Decision, Item, Vote } from '#schemas/record.ts';
 import type { Rejection } from '../decisions/filter-names.ts';
 
 export function rejectionOf(decision: Decision, item: Item, language: string): Rejection {

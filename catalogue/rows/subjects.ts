@@ -3,9 +3,9 @@
 //   7. Food trucks      ← the subject
 //   Public comments     ← here, and below 6 and 8
 //   Ek moved to adopt the ordinance.
-import { fold } from '../../extractors/text/folding.ts';
-import { listMatcher, wholeIn } from '../../extractors/text/phrases/matcher.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { memoised } from '../memoised.ts';
 import { wordList } from '../word-lists.ts';
 

@@ -1,7 +1,7 @@
 // Finds the amounts that a total leaves out although they may be adopted expenditure.
-import { isConfirmed } from '../../schemas/confirmation.ts';
-import { isDoubtful } from '../../schemas/decision.ts';
-import type { Amount, Decision } from '../../schemas/record.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import { isDoubtful } from '#schemas/decision.ts';
+import type { Amount, Decision } from '#schemas/record.ts';
 import { adopted } from '../outcomes.ts';
 
 export function isUnknownAmount(amount: Amount, { outcome }: Decision): boolean {

@@ -1,7 +1,7 @@
 // Finds the derivations of a word, and the compounds that contain it in languages with closed compounds.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { settingsByCode } from '../../languages/compiled/settings.ts';
+import { settingsByCode } from '#languages/compiled/settings.ts';
 import { memoised } from '../memoised.ts';
 import { wordList } from '../word-lists.ts';
 import { foldWord } from './folding.ts';

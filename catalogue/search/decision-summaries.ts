@@ -1,7 +1,7 @@
 // Reads the decisions of an item for a search result, each with its own vote, dissent and amounts.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { vote, voteCounts } from '../../schemas/decision.ts';
-import { decidingVote, decisionSummary, type ItemSummary, otherVote } from '../../schemas/decision-summary.ts';
+import { vote, voteCounts } from '#schemas/decision.ts';
+import { decidingVote, decisionSummary, type ItemSummary, otherVote } from '#schemas/decision-summary.ts';
 import { isInMeeting } from '../links/people/group.ts';
 import { excerpt, fullDecision } from './texts.ts';
 

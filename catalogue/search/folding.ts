@@ -1,8 +1,8 @@
 // Tokenises text and folds case and diacritics by language.
 
-import type { LanguageSettings } from '../../extractors/languages/settings.ts';
-import { withoutDiacritics } from '../../extractors/text/normalisation.ts';
-import { settingsByRank } from '../../languages/compiled/settings.ts';
+import type { LanguageSettings } from '#extractors/languages/settings.ts';
+import { withoutDiacritics } from '#extractors/text/normalisation.ts';
+import { settingsByRank } from '#languages/compiled/settings.ts';
 import { memoised } from '../memoised.ts';
 import { tokenReader } from '../token-reader.ts';
 

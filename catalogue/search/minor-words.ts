@@ -1,5 +1,5 @@
 // The words of each language that a search for partial matches ignores, or gives little weight.
-import { withoutDiacritics } from '../../extractors/text/normalisation.ts';
+import { withoutDiacritics } from '#extractors/text/normalisation.ts';
 import { wordList } from '../word-lists.ts';
 import type { MinorWords } from './partial-rules.ts';
 import { stemmedLanguages, stopWordsOf } from './stems.ts';

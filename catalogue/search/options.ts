@@ -1,6 +1,6 @@
 // The filters and orders of a search. The command line, the server, MCP and the library all take these.
 import * as z from 'zod';
-import { decisionKind, outcome } from '../../schemas/record.ts';
+import { decisionKind, outcome } from '#schemas/record.ts';
 
 export const sortOrders = ['relevance', 'newest', 'oldest'] as const;
 export type SortOrder = (typeof sortOrders)[number];

@@ -1,5 +1,5 @@
 // Parses search input into words, phrases and prefixes. The input is never executed.
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { typedWords } from './folding.ts';
 import { searchLimits } from './limits.ts';
 import { withoutJoiners } from './variants.ts';

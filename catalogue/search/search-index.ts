@@ -1,7 +1,7 @@
 // Adds items to the search index and removes them.
 
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
+import { standingDecisions } from '#extractors/parse/decisions/main-motions.ts';
 import { textOrNull } from '../links/values.ts';
 import { entriesOfMeetings, isPassages, passagesSuffix } from './definitions.ts';
 import { type IndexedItem, indexedItem, type SearchedItem } from './indexed-item.ts';

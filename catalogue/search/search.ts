@@ -1,8 +1,8 @@
 // Runs a search and returns ranked items with snippets and page locations.
 
 import type { DatabaseSync, SQLInputValue } from 'node:sqlite';
-import type { ItemSummary } from '../../schemas/decision-summary.ts';
-import { type Box, boxSchema } from '../../schemas/pages.ts';
+import type { ItemSummary } from '#schemas/decision-summary.ts';
+import { type Box, boxSchema } from '#schemas/pages.ts';
 import { parseFilter } from '../filter.ts';
 import { textOrNull } from '../links/values.ts';
 import { outcomesFoundBy } from '../outcomes.ts';

@@ -1,6 +1,6 @@
 // Builds the highlighted snippet of a search hit, with its page location.
 import * as z from 'zod';
-import { type Box, boxSchema } from '../../schemas/pages.ts';
+import { type Box, boxSchema } from '#schemas/pages.ts';
 import type { Expansion } from './expansion.ts';
 import { tokensOf } from './folding.ts';
 import { searchLimits } from './limits.ts';

@@ -1,7 +1,7 @@
 // Loads the Snowball stemmer and the stop words of a language on first use.
 
 import { createRequire } from 'node:module';
-import { settingsByCode } from '../../languages/compiled/settings.ts';
+import { settingsByCode } from '#languages/compiled/settings.ts';
 import { memoised } from '../memoised.ts';
 
 const load = createRequire(import.meta.url);

@@ -1,6 +1,6 @@
 // Defines the SQL views for common queries.
-import { lowConfidence } from '../../extractors/confidence/low-confidence.ts';
-import { maskedName } from '../../schemas/redacted-text.ts';
+import { lowConfidence } from '#extractors/confidence/low-confidence.ts';
+import { maskedName } from '#schemas/redacted-text.ts';
 import { decided, deferred, pending, settledByUser, sqlList } from '../outcomes.ts';
 import { givenByUser } from './meetings.ts';
 import { money, payeeName, totalsCover } from './sums.ts';

@@ -1,6 +1,6 @@
 // Finds the pairs of documents of which the later may have replaced the earlier.
 import type { DatabaseSync } from 'node:sqlite';
-import { daysBetween } from '../../extractors/text/dates.ts';
+import { daysBetween } from '#extractors/text/dates.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { rules } from '../links/rules.ts';
 import { arrivalOf } from './tables.ts';

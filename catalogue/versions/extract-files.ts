@@ -1,6 +1,6 @@
 // Reads how the files of each meeting with extracts belong together.
 import type { DatabaseSync } from 'node:sqlite';
-import type { MeetingPart } from '../../pipeline/public/protected-store.ts';
+import type { MeetingPart } from '#pipeline/public/protected-store.ts';
 import { textOrNull } from '../links/values.ts';
 
 /** By the id of each extract, and of the whole minutes that count beside it. */

@@ -1,6 +1,6 @@
 // Gives the ordered list of versions of each meeting: the stored one, with the documents that have come since.
 import type { DatabaseSync } from 'node:sqlite';
-import type { LostItems } from '../../schemas/replacement.ts';
+import type { LostItems } from '#schemas/replacement.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { paperKinds } from '../links/papers/documents.ts';
 import { isNamedDraft } from '../links/papers/names.ts';

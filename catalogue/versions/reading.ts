@@ -1,6 +1,6 @@
 // Reads what the comparison of versions needs from the catalogue's tables.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { isPaperKind } from '../../schemas/papers.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { isKindOfMeeting } from '../links/bodies/name-similarity.ts';
 import { slug } from '../links/names.ts';
 import { ordinalsIn } from '../links/ordinals.ts';

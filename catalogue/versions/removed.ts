@@ -1,14 +1,14 @@
 // Makes a removal hold for the same minutes with other bytes or revised words. What it stores has no text.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { textKey } from '../../extractors/annotations/quotes.ts';
-import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import { isReturnHold, returnHold } from '../../pipeline/edits/added-corrections.ts';
-import { appendInput } from '../../pipeline/store/edits/repository.ts';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { isDelivered, readArrivals } from '../../pipeline/store/records/arrivals.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { isReturnHold, returnHold } from '#pipeline/stages/edits/added-corrections.ts';
+import { appendInput } from '#pipeline/store/edits/repository.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { isDelivered, readArrivals } from '#pipeline/store/records/arrivals.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { keyOf, type Meeting, readProtected } from '../protection/meeting.ts';

@@ -3,11 +3,11 @@
 //   versions/<revision>.json
 //   successions/<later>.<earlier>   empty; what earlier releases stored instead
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { markFormat9 } from '../../pipeline/store/objects/format.ts';
-import { readRevision, revise } from '../../pipeline/store/objects/revisions.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState } from '../../pipeline/store/records/repository.ts';
+import { markFormat9 } from '#pipeline/store/objects/format.ts';
+import { readRevision, revise } from '#pipeline/store/objects/revisions.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 const id = z.string().regex(/^[0-9a-f]{64}$/);
 

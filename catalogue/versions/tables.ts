@@ -1,7 +1,7 @@
 // Copies the arrivals of files and the stored lists of versions into the full catalogue.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readArrivals } from '../../pipeline/store/records/arrivals.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readArrivals } from '#pipeline/store/records/arrivals.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { choicesIn, noVersions, type StoredVersions } from './repository.ts';
 

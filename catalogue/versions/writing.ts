@@ -1,8 +1,8 @@
 // Marks the preferred version of each meeting, and numbers the parts of one that is in several files.
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import type { Checked } from '../../pipeline/public/protected-store.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import type { Placement } from '../links/bodies/writing.ts';
 import { documentAnchor, type LinkEdit } from '../links/edits/repository.ts';
 import { isNamedDraft } from '../links/papers/names.ts';

@@ -5,13 +5,13 @@ import { mkdtempDisposable } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { serveReview } from '../../apps/server/review.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { goTo, launchBrowser, openTab } from '../../tests/apps/review/browser.ts';
-import { pagesShown, selectText } from '../../tests/apps/review/document/driver.ts';
-import { readExample } from '../../tests/handbook/model.ts';
-import { startScriptedModel } from '../../tests/servers/model.ts';
+import { serveReview } from '#apps/server/review.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { goTo, launchBrowser, openTab } from '#tests/apps/review/browser.ts';
+import { pagesShown, selectText } from '#tests/apps/review/document/driver.ts';
+import { readExample } from '#tests/handbook/model.ts';
+import { startScriptedModel } from '#tests/servers/model.ts';
 
 const example = path.join(packageRoot, 'docs', 'example');
 

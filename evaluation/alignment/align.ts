@@ -1,12 +1,12 @@
 // Aligns a gold record with its document: finds the span of each labelled fact.
 
-import { type Annotation, rejectOthers } from '../../extractors/annotations/annotation.ts';
-import { withSource } from '../../extractors/annotators/contribution.ts';
-import { reread } from '../../extractors/annotators/reread.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import type { Annotated, Draft } from '../../extractors/assemble/draft.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
+import { type Annotation, rejectOthers } from '#extractors/annotations/annotation.ts';
+import { withSource } from '#extractors/annotators/contribution.ts';
+import { reread } from '#extractors/annotators/reread.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
 import { alignAttendees, alignFields } from './header.ts';
 import { alignHeadings } from './headings.ts';
 import { alignAttachments, alignDecisions } from './item-facts.ts';

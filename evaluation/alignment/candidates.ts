@@ -1,7 +1,7 @@
 // Chooses among the places where a labelled fact may be printed.
-import type { SourcedSpan } from '../../extractors/annotations/annotation.ts';
-import { overlap } from '../../extractors/annotations/spans.ts';
-import type { Span } from '../../extractors/text/span.ts';
+import type { SourcedSpan } from '#extractors/annotations/annotation.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export interface Scored extends Span {
   readonly score: number;

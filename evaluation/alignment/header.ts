@@ -5,13 +5,13 @@ import {
   type MeetingField,
   meetingFields,
   rejectOthers,
-} from '../../extractors/annotations/annotation.ts';
-import { findQuote, tokensOf } from '../../extractors/annotations/quotes.ts';
-import { factSpan } from '../../extractors/annotations/spans.ts';
-import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
-import { currentValue, isTextField, valuesIn } from '../../extractors/parse/meeting/field-values.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { GoldMeeting, GoldPerson } from '../../schemas/learning/gold.ts';
+} from '#extractors/annotations/annotation.ts';
+import { findQuote, tokensOf } from '#extractors/annotations/quotes.ts';
+import { factSpan } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { currentValue, isTextField, valuesIn } from '#extractors/parse/meeting/field-values.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { GoldMeeting, GoldPerson } from '#schemas/learning/gold.ts';
 import { pairUp } from '../pairing.ts';
 import { samePerson } from '../person.ts';
 import { sameWords } from '../wording.ts';

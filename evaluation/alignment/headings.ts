@@ -1,13 +1,13 @@
 // Finds the heading of each labelled item, in printed order.
-import type { HeadingAnnotation } from '../../extractors/annotations/annotation.ts';
-import { findQuote, tokenize, tokensOf, withPunctuation } from '../../extractors/annotations/quotes.ts';
-import { headingSpan, hull, indexAfter, overlap, spansIn } from '../../extractors/annotations/spans.ts';
-import { linesIn } from '../../extractors/layout/evidence.ts';
-import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { GoldItem } from '../../schemas/learning/gold.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { findQuote, tokenize, tokensOf, withPunctuation } from '#extractors/annotations/quotes.ts';
+import { headingSpan, hull, indexAfter, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { GoldItem } from '#schemas/learning/gold.ts';
 import { tokenF1 } from '../wording.ts';
 import { cleanEnds, labelledSpan, type Scored, alignmentThresholds as t } from './candidates.ts';
 

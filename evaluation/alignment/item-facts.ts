@@ -1,10 +1,10 @@
 // Finds labelled decisions and attachments by their text.
-import type { AttachmentAnnotation, DecisionAnnotation } from '../../extractors/annotations/annotation.ts';
-import { findQuote, textKey, tokensOf, withPunctuation } from '../../extractors/annotations/quotes.ts';
-import { factSpan, hull, overlap, spansIn } from '../../extractors/annotations/spans.ts';
-import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { GoldAttachment } from '../../schemas/learning/gold.ts';
+import type { AttachmentAnnotation, DecisionAnnotation } from '#extractors/annotations/annotation.ts';
+import { findQuote, textKey, tokensOf, withPunctuation } from '#extractors/annotations/quotes.ts';
+import { factSpan, hull, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { GoldAttachment } from '#schemas/learning/gold.ts';
 import { minSimilarity, tokenF1 } from '../wording.ts';
 import { bestOf, cleanEnds, labelledSpan, type Scored, alignmentThresholds as t } from './candidates.ts';
 import type { AlignedItem } from './headings.ts';

@@ -1,11 +1,11 @@
 // Turns a gold record into the labels that the tagger and profiles learn from.
-import { type Annotation, voteParts } from '../../extractors/annotations/annotation.ts';
-import { findQuote, tokensOf } from '../../extractors/annotations/quotes.ts';
-import { spansIn } from '../../extractors/annotations/spans.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import { type Label, type Labels, type Role, roles } from '../../extractors/tagger/labels.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
+import { type Annotation, voteParts } from '#extractors/annotations/annotation.ts';
+import { findQuote, tokensOf } from '#extractors/annotations/quotes.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { type Label, type Labels, type Role, roles } from '#extractors/tagger/labels.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
 
 /** `annotations` are the alignment of `gold`. They name the counts of a vote only where the parsers fail. */
 export function labelsOf(gold: GoldRecord, annotations: readonly Annotation[], layout: Layout): Labels {

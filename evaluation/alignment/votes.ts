@@ -1,15 +1,15 @@
 // Finds labelled votes. They have no text, so their counts, voting words and decisions locate them.
-import { countedOptions, type VoteAnnotation, type VotePart } from '../../extractors/annotations/annotation.ts';
-import { findQuote, type Token, tokensOf } from '../../extractors/annotations/quotes.ts';
-import { factSpan, hull, overlap, sharedLength, spansIn } from '../../extractors/annotations/spans.ts';
-import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
-import { voteDistance } from '../../extractors/assemble/placement.ts';
-import { statementsIn } from '../../extractors/parse/statements/text-statements.ts';
-import { countAt } from '../../extractors/parse/votes/vote-text.ts';
-import { sentencesIn } from '../../extractors/text/sentences.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { GoldVote } from '../../schemas/learning/gold.ts';
-import type { Vote } from '../../schemas/record.ts';
+import { countedOptions, type VoteAnnotation, type VotePart } from '#extractors/annotations/annotation.ts';
+import { findQuote, type Token, tokensOf } from '#extractors/annotations/quotes.ts';
+import { factSpan, hull, overlap, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { voteDistance } from '#extractors/assemble/placement.ts';
+import { statementsIn } from '#extractors/parse/statements/text-statements.ts';
+import { countAt } from '#extractors/parse/votes/vote-text.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { GoldVote } from '#schemas/learning/gold.ts';
+import type { Vote } from '#schemas/record.ts';
 import { bestOf, labelledSpan, type Scored, alignmentThresholds as t } from './candidates.ts';
 import type { AlignedItem } from './headings.ts';
 

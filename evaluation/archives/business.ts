@@ -1,5 +1,5 @@
 // Scores the decisions, items, attachments and spending of one file.
-import type { Outcome } from '../../schemas/record.ts';
+import type { Outcome } from '#schemas/record.ts';
 import type { FileKey } from './key.ts';
 import {
   agrees,

@@ -1,7 +1,7 @@
 // Checks what a catalogue says about the files of an archive against their keys.
 import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
-import { decisionsById, matchingDecisions } from '../../catalogue/decisions/list.ts';
+import { decisionsById, matchingDecisions } from '#catalogue/decisions/list.ts';
 import { checkBusiness, type ReadAmount, type ReadName } from './business.ts';
 import type { FileKey } from './key.ts';
 import type { ReadDecision } from './matching.ts';

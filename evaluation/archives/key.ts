@@ -1,7 +1,7 @@
 // The key of one file of an archive. It names each fact by a few of its printed words, so a score does not depend on where a quotation starts and ends.
 import * as z from 'zod';
-import { outcome } from '../../schemas/decision.ts';
-import { topic } from '../../schemas/topic.ts';
+import { outcome } from '#schemas/decision.ts';
+import { topic } from '#schemas/topic.ts';
 
 const pair = z.tuple([z.number(), z.number()]);
 

@@ -1,6 +1,6 @@
 // Tells whether a decision that minutebook reports stands for one of a key.
 import { hash } from 'node:crypto';
-import type { Outcome } from '../../schemas/record.ts';
+import type { Outcome } from '#schemas/record.ts';
 import type { KeyedDecision } from './key.ts';
 
 export interface ReadDecision {

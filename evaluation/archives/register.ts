@@ -1,5 +1,5 @@
 // Scores the rows that `minutebook decisions` lists for one file: their kinds, tallies, payees, topics and marks of doubt.
-import type { ListedVote } from '../../catalogue/decisions/schema.ts';
+import type { ListedVote } from '#catalogue/decisions/schema.ts';
 import { sumTolerance } from './business.ts';
 import type { FileKey, KeyedDecision } from './key.ts';
 import { agrees, isOptional, minShare, pairByRank, type ReadDecision, rowName, sharesOf, wordsOf } from './matching.ts';

@@ -6,12 +6,12 @@ import {
   identityTable,
   type LogisticModel,
   withConfidence,
-} from '../../extractors/confidence/confidence.ts';
-import { type Features, featuresIn } from '../../extractors/confidence/features.ts';
-import { type Missed, qualityFeatures } from '../../extractors/confidence/quality.ts';
-import { withEstimates } from '../../extractors/validation/grade.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+} from '#extractors/confidence/confidence.ts';
+import { type Features, featuresIn } from '#extractors/confidence/features.ts';
+import { type Missed, qualityFeatures } from '#extractors/confidence/quality.ts';
+import { withEstimates } from '#extractors/validation/grade.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { compareRecord } from '../comparison.ts';
 import { overall } from '../tally.ts';
 import { fitLogistic } from './logistic.ts';

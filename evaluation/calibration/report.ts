@@ -1,7 +1,7 @@
 // Formats the accuracy of confidences, quality estimates and grades as Markdown tables. It names no document.
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { factGroups } from '../../extractors/confidence/confidence.ts';
-import { grade } from '../../schemas/record.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { factGroups } from '#extractors/confidence/confidence.ts';
+import { grade } from '#schemas/record.ts';
 import { compareRecord } from '../comparison.ts';
 import type { JudgedFact } from '../findings.ts';
 import { reliability } from '../reliability.ts';

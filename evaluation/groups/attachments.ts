@@ -1,6 +1,6 @@
 // The attachments of one item or of the document: paired by name, then their printed document numbers.
-import type { GoldAttachment } from '../../schemas/learning/gold.ts';
-import type { Attachment } from '../../schemas/record.ts';
+import type { GoldAttachment } from '#schemas/learning/gold.ts';
+import type { Attachment } from '#schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { pairUp } from '../pairing.ts';
 import { count } from '../tally.ts';

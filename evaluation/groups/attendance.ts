@@ -1,6 +1,6 @@
 // The people: paired by name, then their status and, where it tells more than "member", their role.
-import type { GoldPerson } from '../../schemas/learning/gold.ts';
-import type { Attendance } from '../../schemas/record.ts';
+import type { GoldPerson } from '#schemas/learning/gold.ts';
+import type { Attendance } from '#schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { type Pair, pairUp } from '../pairing.ts';
 import { samePerson } from '../person.ts';

@@ -1,6 +1,6 @@
 // The decisions under one item: paired by their text, then the outcome of those whose text is near enough to ask.
-import type { GoldDecision } from '../../schemas/learning/gold.ts';
-import type { Decision } from '../../schemas/record.ts';
+import type { GoldDecision } from '#schemas/learning/gold.ts';
+import type { Decision } from '#schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { pairUp } from '../pairing.ts';
 import { count } from '../tally.ts';

@@ -1,6 +1,6 @@
 // The items: paired by title (or number and title), then what stands under each pair: decisions, votes, attachments.
-import type { GoldItem, GoldRecord } from '../../schemas/learning/gold.ts';
-import type { Item } from '../../schemas/record.ts';
+import type { GoldItem, GoldRecord } from '#schemas/learning/gold.ts';
+import type { Item } from '#schemas/record.ts';
 import type { Compared, Comparison } from '../findings.ts';
 import { type Pairing, pairUp } from '../pairing.ts';
 import { count } from '../tally.ts';

@@ -1,6 +1,6 @@
 // The facts of the meeting: one for each field that gold tells of, right when the words agree.
-import type { GoldMeeting } from '../../schemas/learning/gold.ts';
-import type { Meeting } from '../../schemas/record.ts';
+import type { GoldMeeting } from '#schemas/learning/gold.ts';
+import type { Meeting } from '#schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { count } from '../tally.ts';
 import { minSimilarity, sameWords, tokenF1 } from '../wording.ts';

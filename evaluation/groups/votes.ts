@@ -1,6 +1,6 @@
 // The votes under one item: paired by printed counts and result, then movers and the ballots printed with a name.
-import type { GoldVote } from '../../schemas/learning/gold.ts';
-import type { Vote } from '../../schemas/record.ts';
+import type { GoldVote } from '#schemas/learning/gold.ts';
+import type { Vote } from '#schemas/record.ts';
 import type { Comparison } from '../findings.ts';
 import { pairUp } from '../pairing.ts';
 import { samePerson } from '../person.ts';

@@ -6,10 +6,10 @@
 
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import type { Language } from '../../extractors/languages/language.ts';
-import { lexicons } from '../../extractors/languages/languages.ts';
-import { settingsByCode } from '../../languages/compiled/settings.ts';
-import { languagesFolder } from '../../languages/compiler/folders.ts';
+import type { Language } from '#extractors/languages/language.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { settingsByCode } from '#languages/compiled/settings.ts';
+import { languagesFolder } from '#languages/compiler/folders.ts';
 import { letterTableOf } from './training.ts';
 import { wordsOf } from './word-list.ts';
 

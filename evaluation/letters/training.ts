@@ -6,7 +6,7 @@ import {
   otherLetter,
   packedBits,
   signsOf,
-} from '../../extractors/judgement/letter-model.ts';
+} from '#extractors/judgement/letter-model.ts';
 
 /** A word, in lower case, and how much it counts. */
 export type Weights = ReadonlyMap<string, number>;

@@ -1,6 +1,6 @@
 // Decisions and votes into sections of a debate that say what they decided.
-import type { Ballot, Decision, MinutesRecord, Vote } from '../../schemas/record.ts';
-import { maskedName } from '../../schemas/redacted-text.ts';
+import type { Ballot, Decision, MinutesRecord, Vote } from '#schemas/record.ts';
+import { maskedName } from '#schemas/redacted-text.ts';
 import { element, type Markup } from '../xml/markup.ts';
 import type { References } from './references.ts';
 import { personNamed, personOf } from './roll-call.ts';

@@ -1,6 +1,6 @@
 // A record into what it is as a work, an expression and a manifestation (FRBR).
-import { settingsByCode } from '../../languages/compiled/settings.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { settingsByCode } from '#languages/compiled/settings.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { element, type Markup } from '../xml/markup.ts';
 import { isDay } from './moments.ts';
 import type { References } from './references.ts';

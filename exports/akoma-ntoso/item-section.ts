@@ -1,6 +1,6 @@
 // Items into sections of a debate: their text as printed, then what was decided, voted and sent on.
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import type { Action, Attachment, HistoryEntry, Item, MinutesRecord, Referral, Section } from '../../schemas/record.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import type { Action, Attachment, HistoryEntry, Item, MinutesRecord, Referral, Section } from '#schemas/record.ts';
 import { element, type Markup } from '../xml/markup.ts';
 import { decisionSection, voteSection } from './decision-section.ts';
 import { calendarDay } from './moments.ts';

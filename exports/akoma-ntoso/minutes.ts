@@ -6,8 +6,8 @@
 //     debateBody      rollCall, then one debateSection for each item; sub-items inside their item
 //
 // http://docs.oasis-open.org/legaldocml/akn-core/v1.0/os/part2-specs/
-import { transcriptionNote } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { transcriptionNote } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { withheldNote } from '../output/withheld-list.ts';
 import { element, type Markup, xmlDocument } from '../xml/markup.ts';
 import { identification } from './identification.ts';

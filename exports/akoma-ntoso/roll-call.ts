@@ -1,5 +1,5 @@
 // The attendance of a record into a roll call, grouped by who was there and who was not.
-import type { Attendance, AttendanceChange, MinutesRecord } from '../../schemas/record.ts';
+import type { Attendance, AttendanceChange, MinutesRecord } from '#schemas/record.ts';
 import { element, type Markup } from '../xml/markup.ts';
 import { clockTime } from './moments.ts';
 import type { References } from './references.ts';

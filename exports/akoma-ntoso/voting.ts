@@ -1,5 +1,5 @@
 // The counts of votes into the analysis of a debate.
-import type { MinutesRecord, Vote } from '../../schemas/record.ts';
+import type { MinutesRecord, Vote } from '#schemas/record.ts';
 import { element, type Markup } from '../xml/markup.ts';
 import type { References } from './references.ts';
 

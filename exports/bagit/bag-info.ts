@@ -1,7 +1,8 @@
 // Parses and writes the fields of `bag-info.txt`.
+
+import { cleanText } from '#pipeline/stages/edits/metadata/values.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import packageFile from '../../package.json' with { type: 'json' };
-import { cleanText } from '../../pipeline/edits/metadata/values.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
 
 export type BagField = readonly [label: string, value: string];
 

@@ -1,11 +1,11 @@
 // Exports a deposit package: a bag with the originals and all that the store knows about them.
 
-import { documentAnchor, type LinkEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
-import { rejectedFiles } from '../../pipeline/intake/files/rejected.ts';
-import { readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
-import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, listDocuments } from '../../pipeline/store/records/repository.ts';
+import { documentAnchor, type LinkEdit, readEdits } from '#catalogue/links/edits/repository.ts';
+import { rejectedFiles } from '#pipeline/jobs/intake/files/rejected.ts';
+import { readArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, listDocuments } from '#pipeline/store/records/repository.ts';
 import correction from '../../schemas/correction.schema.json' with { type: 'json' };
 import failure from '../../schemas/failure.schema.json' with { type: 'json' };
 import record from '../../schemas/minutes-record.schema.json' with { type: 'json' };

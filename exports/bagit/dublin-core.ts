@@ -1,11 +1,11 @@
 // Describes an original file in Dublin Core, from its meetings and its supplied metadata.
 
-import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
-import { transcriptionNote } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import type { WithheldParts } from '../../pipeline/public/view.ts';
-import type { Supplied } from '../../schemas/edits/supplied.ts';
-import type { Failure } from '../../schemas/failure.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import type { WithheldParts } from '#pipeline/public/view.ts';
+import { transcriptionNote } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
+import type { Failure } from '#schemas/failure.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** What the description needs of a record, so that the records of a volume need not be in memory together. */
 export interface BaggedMeeting {

@@ -1,25 +1,25 @@
 // Copies one file of a store into a bag, with its meetings, inputs, failure, profiles and options.
-import { slug } from '../../catalogue/links/names.ts';
-import { metadataIn, suppliedBy } from '../../extractors/annotators/metadata/state.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { companionsIn, entriesOf, isTranscription } from '../../pipeline/formats/transcriptions/repository.ts';
-import { readWithheldParts } from '../../pipeline/public/view.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import { checkBytes } from '../../pipeline/store/objects/checked-pieces.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readStoredPath } from '../../pipeline/store/originals/stored-path.ts';
-import { documentDescriber } from '../../pipeline/store/records/backlog.ts';
-import { padded } from '../../pipeline/store/records/history.ts';
+import { slug } from '#catalogue/links/names.ts';
+import { metadataIn, suppliedBy } from '#extractors/annotators/metadata/state.ts';
+import { readWithheldParts } from '#pipeline/public/view.ts';
+import { companionsIn, entriesOf, isTranscription } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { checkBytes } from '#pipeline/store/objects/checked-pieces.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readStoredPath } from '#pipeline/store/originals/stored-path.ts';
+import { documentDescriber } from '#pipeline/store/records/backlog.ts';
+import { padded } from '#pipeline/store/records/history.ts';
 import {
   type DocumentState,
   meetingsOf,
   readFailure,
   readRecord,
   readText,
-} from '../../pipeline/store/records/repository.ts';
-import { baseVersion, optionsOf } from '../../pipeline/store/records/versions.ts';
-import { isCorruption } from '../../pipeline/system-errors.ts';
+} from '#pipeline/store/records/repository.ts';
+import { baseVersion, optionsOf } from '#pipeline/store/records/versions.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isCorruption } from '#pipeline/system/system-errors.ts';
 import type { Bag } from './bag.ts';
 import { type BaggedFile, type BaggedMeeting, describeMeeting } from './dublin-core.ts';
 

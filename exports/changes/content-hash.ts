@@ -1,7 +1,7 @@
 // Hashes the items of a record, so that the feed can report which of them changed.
 import { hash } from 'node:crypto';
-import { publicView } from '../../pipeline/public/view.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { itemLine } from '../ndjson/item-line.ts';
 
 /**

@@ -1,8 +1,8 @@
 // The entries of the change journal: what became of a document at one point of the feed.
 
 import * as z from 'zod';
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
-import type { Failure } from '../../schemas/failure.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
+import type { Failure } from '#schemas/failure.ts';
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const itemId = z.string().regex(/^i\d{1,6}$/);

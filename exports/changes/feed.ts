@@ -1,10 +1,10 @@
 // The change feed: lists the changes after a cursor, so that an external index can follow the store.
 
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { storedFailure } from '../../pipeline/store/records/repository.ts';
-import { isReadOnly } from '../../pipeline/system-errors.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { storedFailure } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isReadOnly } from '#pipeline/system/system-errors.ts';
 import { exportLimits } from '../limits.ts';
 import type { Change, FailureChange, JournalEntry } from './entry.ts';
 import { entriesAfter, feedName } from './journal.ts';

@@ -7,11 +7,11 @@
 
 import { hash, randomBytes } from 'node:crypto';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { markFailuresInFeed } from '../../pipeline/store/objects/format.ts';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { publicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import { markFailuresInFeed } from '#pipeline/store/objects/format.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { publicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { type JournalEntry, journalEntry } from './entry.ts';
 
 export interface Numbered {

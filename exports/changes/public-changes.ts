@@ -1,8 +1,8 @@
 // Restricts a page of the change feed to the public view.
 import { hash } from 'node:crypto';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { readCurrentView } from '../../pipeline/public/view.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { readCurrentView } from '#pipeline/public/view.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { itemLine } from '../ndjson/item-line.ts';
 import type { Change } from './entry.ts';
 import type { ChangePage } from './feed.ts';

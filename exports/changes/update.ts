@@ -2,22 +2,22 @@
 // or whose file has another answer to whether the public may see it. On request, it also enters the failures.
 
 import path from 'node:path';
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import { historyFault } from '../../pipeline/public/history.ts';
-import { needsReextraction } from '../../pipeline/public/outdated.ts';
-import { holdOn, type ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { readAnswer } from '../../pipeline/store/edits/publication-answers.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { historyFault } from '#pipeline/public/history.ts';
+import { needsReextraction } from '#pipeline/public/outdated.ts';
+import { holdOn, type ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import {
   type DocumentState,
   listDocuments,
   type RecordRef,
   readRecord,
   storedRecord,
-} from '../../pipeline/store/records/repository.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import { contradictoryVotes } from '../../schemas/contradictory-votes.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+} from '#pipeline/store/records/repository.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { contradictoryVotes } from '#schemas/contradictory-votes.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { exportLimits } from '../limits.ts';
 import { itemHashes } from './content-hash.ts';
 import type { JournalEntry } from './entry.ts';

@@ -1,5 +1,5 @@
 // A comparison of organizations as the rows of a spreadsheet.
-import { type Comparison, outcomesIn } from '../../catalogue/browse/comparison-schema.ts';
+import { type Comparison, outcomesIn } from '#catalogue/browse/comparison-schema.ts';
 import type { Cell } from './csv.ts';
 
 const ends = ['first', 'latest'] as const;

@@ -1,6 +1,6 @@
 // Tables into CSV files, with a data package that describes their columns.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Column, ColumnType, Table } from '../../catalogue/tables/column.ts';
+import type { Column, ColumnType, Table } from '#catalogue/tables/column.ts';
 import type { ExportFormat } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { exportedTables, type TableRow } from '../tabular/selected-tables.ts';

@@ -1,5 +1,5 @@
 // The columns of a download of decisions. CSV has their names, and a workbook their headings.
-import type { ListedDecision, ListedVote, NamedPerson } from '../../catalogue/decisions/schema.ts';
+import type { ListedDecision, ListedVote, NamedPerson } from '#catalogue/decisions/schema.ts';
 import type { Cell } from '../csv/csv.ts';
 import { moneyText } from '../money.ts';
 import { type Column, column } from '../office/sheets.ts';

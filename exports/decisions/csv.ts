@@ -1,5 +1,5 @@
 // Writes a list of decisions as CSV.
-import type { ListedDecision } from '../../catalogue/decisions/schema.ts';
+import type { ListedDecision } from '#catalogue/decisions/schema.ts';
 import { byteOrderMark, type Cell, csvLineFor } from '../csv/csv.ts';
 import { columnsWith, type DecisionColumn } from './columns.ts';
 

@@ -1,5 +1,5 @@
 // Words the votes, people and sums of a listed decision, for the command line and the review app.
-import type { ListedDecision, ListedVote } from '../../catalogue/decisions/schema.ts';
+import type { ListedDecision, ListedVote } from '#catalogue/decisions/schema.ts';
 import { moneyText } from '../money.ts';
 
 const words = {

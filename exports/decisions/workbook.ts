@@ -1,7 +1,7 @@
 // Writes a list of decisions as an Excel workbook of one sheet.
 import writeExcelFile from 'write-excel-file/node';
-import { citationOf } from '../../catalogue/decisions/citation.ts';
-import type { ListedDecision } from '../../catalogue/decisions/schema.ts';
+import { citationOf } from '#catalogue/decisions/citation.ts';
+import type { ListedDecision } from '#catalogue/decisions/schema.ts';
 import type { OfficeLanguage } from '../format.ts';
 import { decisionKindLabels, outcomeLabels, topicLabels } from '../labels.ts';
 import { answers, type Value } from '../office/sheets.ts';

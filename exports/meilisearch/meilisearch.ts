@@ -1,5 +1,5 @@
 // Writes items or passages as Meilisearch documents, with index settings.
-import { settingsByCode } from '../../languages/compiled/settings.ts';
+import { settingsByCode } from '#languages/compiled/settings.ts';
 import type { ExportFormat, PassageTarget } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';

@@ -1,6 +1,6 @@
 // An item of a record into an object that can be read without its record.
-import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { transcribedBy } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 
 export type MeetingContext = Omit<MinutesRecord['meeting'], 'confidence' | 'evidence'>;
 

@@ -1,6 +1,6 @@
 // The sheets of amounts, ballots and totals. They are read from the tables, because they depend on other meetings.
-import type { CountReason } from '../../catalogue/links/amounts.ts';
-import { payeeName, totalsCover } from '../../catalogue/tables/sums.ts';
+import type { CountReason } from '#catalogue/links/amounts.ts';
+import { payeeName, totalsCover } from '#catalogue/tables/sums.ts';
 import type { OfficeLanguage } from '../format.ts';
 import { amountLabels, ballotLabels, outcomeLabels, resultLabels } from '../labels.ts';
 import { answers, type Column, column, itemColumns, placeColumns, uncertainColumn } from './sheets.ts';

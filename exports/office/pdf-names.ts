@@ -1,5 +1,5 @@
 // Names the PDFs of a download by date and body, in a way that is valid on Windows and macOS.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { OfficeLanguage } from '../format.ts';
 
 const undated = { en: 'Undated', da: 'Uden dato' } as const;

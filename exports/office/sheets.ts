@@ -1,10 +1,10 @@
 // The sheets of the workbook: their names and columns in each language, and the rows that a record gives them.
 
-import { citedPage } from '../../catalogue/rows/places.ts';
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { kindOf } from '../../schemas/decision.ts';
-import { decidingVote } from '../../schemas/decision-summary.ts';
-import type { Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { citedPage } from '#catalogue/rows/places.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { kindOf } from '#schemas/decision.ts';
+import { decidingVote } from '#schemas/decision-summary.ts';
+import type { Item, MinutesRecord, Vote } from '#schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import type { OfficeLanguage } from '../format.ts';
 import {

@@ -2,8 +2,8 @@
 import { readFile, rename, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { outputFault } from '../../pipeline/system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { outputFault } from '#pipeline/system/system-errors.ts';
 import { type ExportOrder, type ExportSummary, exportStore } from '../export.ts';
 import { reviewedColumn } from './sheets.ts';
 import { workbook, workbookName } from './workbook.ts';

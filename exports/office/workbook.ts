@@ -2,10 +2,10 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import writeExcelFile from 'write-excel-file/node';
-import { shownBodyName } from '../../catalogue/tables/meeting-bodies.ts';
-import { isHeld, organizationName } from '../../catalogue/tables/views.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
+import { shownBodyName } from '#catalogue/tables/meeting-bodies.ts';
+import { isHeld, organizationName } from '#catalogue/tables/views.ts';
+import { transcribedBy } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { ExportFormat, OfficeLanguage } from '../format.ts';
 import { decisionKindLabels } from '../labels.ts';
 import { exportLimits } from '../limits.ts';

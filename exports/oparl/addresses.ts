@@ -1,6 +1,6 @@
 // Builds the URLs that identify OParl objects and lists.
 import { hash } from 'node:crypto';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { ExportSettings } from '../format.ts';
 import { documentPath } from '../output/document-files.ts';
 

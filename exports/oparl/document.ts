@@ -1,10 +1,10 @@
 // A record into objects of OParl 1.1: the body, its meeting with the items, people, organizations, papers.
 
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { mainDecisions } from '../../extractors/parse/decisions/main-motions.ts';
-import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import { kindOf } from '../../schemas/decision.ts';
-import type { Attachment, Item, MinutesRecord } from '../../schemas/record.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { mainDecisions } from '#extractors/parse/decisions/main-motions.ts';
+import { transcribedBy } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import { kindOf } from '#schemas/decision.ts';
+import type { Attachment, Item, MinutesRecord } from '#schemas/record.ts';
 import { meetingEnd, meetingStart } from '../date-time.ts';
 import { decisionText } from '../decision-text.ts';
 import type { ExportSettings } from '../format.ts';

@@ -1,5 +1,5 @@
 // Joins the files of a meeting that has extracts into one OParl meeting.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { ExportSettings } from '../format.ts';
 import { type MeetingFile, withheldIn } from '../selection/meetings.ts';
 import { addressesBelow } from './addresses.ts';

@@ -1,6 +1,6 @@
 // The papers of meetings as OParl files.
-import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
 import { type Addresses, type StoredPdf, typeOf } from './addresses.ts';
 import type { OParlObject } from './people.ts';
 

@@ -1,6 +1,6 @@
 // The OParl 1.1 export: one file per document, and the lists that each Body links to.
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { ExportFormat } from '../format.ts';
 import { documentFiles } from '../output/document-files.ts';
 import { readMeetingFiles, readMeetingIds, readParts } from '../selection/meetings.ts';

@@ -1,5 +1,5 @@
 // The attendance of a record into people of OParl with their memberships.
-import type { Attendance, MinutesRecord } from '../../schemas/record.ts';
+import type { Attendance, MinutesRecord } from '#schemas/record.ts';
 import { type Addresses, bodyId, committeeId, typeOf } from './addresses.ts';
 
 /** Object with the fields of https://oparl.org/spezifikation/1.1/ that we know; fields that are not known are left out. */

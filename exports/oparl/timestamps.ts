@@ -1,7 +1,7 @@
 // Adds OParl's `created` and `modified`. Records hold no clock time, so both come from the run logs.
 
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { runEvents } from '../../pipeline/store/records/run-log.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { runEvents } from '#pipeline/store/records/run-log.ts';
 
 export interface Timestamps {
   readonly created: string;

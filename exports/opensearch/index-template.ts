@@ -1,5 +1,5 @@
 // The fields of a search document into an index template: which are words, which are values, in which language.
-import { settingsByCode } from '../../languages/compiled/settings.ts';
+import { settingsByCode } from '#languages/compiled/settings.ts';
 import type { DecisionFields } from '../search/decision-fields.ts';
 import type { CatalogueFields } from '../search/item-document.ts';
 

@@ -1,5 +1,5 @@
 // Records into files, one for each document, in folders by the first digits of their ids.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { ExportWriter } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 import type { OutFolder } from './out-folder.ts';

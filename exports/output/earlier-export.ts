@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { tables } from '../../catalogue/tables/tables.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { isSystemFile } from '../../pipeline/local-paths.ts';
+import { tables } from '#catalogue/tables/tables.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isSystemFile } from '#pipeline/system/local-paths.ts';
 
 /** Every export writes it. No folder without it is replaced. */
 export const manifestName = 'export.json';

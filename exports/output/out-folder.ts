@@ -4,11 +4,11 @@ import { randomBytes } from 'node:crypto';
 import { closeSync, lstatSync, mkdirSync, openSync, renameSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, rmdir, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { ensureFolder, isSystemFile } from '../../pipeline/local-paths.ts';
-import { statUnlinked } from '../../pipeline/store/objects/links.ts';
-import { errnoOf, outputFault } from '../../pipeline/system-errors.ts';
-import { isRunning } from '../../pipeline/temporary-folders.ts';
+import { statUnlinked } from '#pipeline/store/objects/links.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { ensureFolder, isSystemFile } from '#pipeline/system/local-paths.ts';
+import { errnoOf, outputFault } from '#pipeline/system/system-errors.ts';
+import { isRunning } from '#pipeline/system/temporary-folders.ts';
 import { type Audience, addedFiles, checkAudience, manifestName, readEarlierExport } from './earlier-export.ts';
 import { openTextFile, type TextFile } from './text-file.ts';
 

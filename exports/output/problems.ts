@@ -1,8 +1,9 @@
 // For formats that read the originals: goes on after a document that fails, and lists it in `problems.ndjson`.
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readVersion } from '../../pipeline/store/records/repository.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readVersion } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { ExportSettings, ExportWriter, Shown } from '../format.ts';
 import type { OutFolder } from './out-folder.ts';
 import { openRemovals } from './removals.ts';

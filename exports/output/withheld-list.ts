@@ -1,5 +1,5 @@
 // Writes `withheld.ndjson`, the list of what a public export leaves out.
-import type { Withheld } from '../../pipeline/public/withheld.ts';
+import type { Withheld } from '#pipeline/public/withheld.ts';
 import type { OutFolder } from './out-folder.ts';
 import type { TextFile } from './text-file.ts';
 

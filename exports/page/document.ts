@@ -1,8 +1,8 @@
 // Writes one page as PAGE XML 2019: https://github.com/PRImA-Research-Lab/PAGE-XML
-import { enclosing, type FurnitureKind } from '../../extractors/layout/model.ts';
-import { runsOf } from '../../pipeline/public/pdf/windows.ts';
-import type { Quad } from '../../pipeline/public/pdf-writer/messages.ts';
-import type { PageModel } from '../../schemas/pages.ts';
+import { enclosing, type FurnitureKind } from '#extractors/layout/model.ts';
+import { runsOf } from '#pipeline/public/pdf/windows.ts';
+import type { Quad } from '#pipeline/public/pdf-writer/messages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { element, type Markup, xmlDocument } from '../xml/markup.ts';
 import { outlineOf, type Region, type RegionLine } from './regions.ts';
 

@@ -1,18 +1,12 @@
 // Groups the words of a page into regions and lines, in points on the page as displayed.
-import {
-  enclosing,
-  type FurnitureKind,
-  type Layout,
-  type Line,
-  type PlacedWord,
-} from '../../extractors/layout/model.ts';
-import { transcribedWords } from '../../pipeline/formats/transcriptions/line-words.ts';
-import { cornersOf, geometryOf } from '../../pipeline/public/pdf/page-geometry.ts';
-import { runsOf } from '../../pipeline/public/pdf/windows.ts';
-import type { Skew } from '../../pipeline/public/pdf-writer/invisible-text.ts';
-import type { Quad } from '../../pipeline/public/pdf-writer/messages.ts';
-import type { Box, PageModel } from '../../schemas/pages.ts';
-import { maskedName, redactedText } from '../../schemas/redacted-text.ts';
+import { enclosing, type FurnitureKind, type Layout, type Line, type PlacedWord } from '#extractors/layout/model.ts';
+import { cornersOf, geometryOf } from '#pipeline/public/pdf/page-geometry.ts';
+import { runsOf } from '#pipeline/public/pdf/windows.ts';
+import type { Skew } from '#pipeline/public/pdf-writer/invisible-text.ts';
+import type { Quad } from '#pipeline/public/pdf-writer/messages.ts';
+import { transcribedWords } from '#pipeline/readers/formats/transcriptions/line-words.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
+import { maskedName, redactedText } from '#schemas/redacted-text.ts';
 
 export interface RegionLine {
   readonly outline: Quad;

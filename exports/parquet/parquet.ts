@@ -1,7 +1,7 @@
 // Tables into Parquet files, a group of rows in memory at a time.
 import type { DatabaseSync } from 'node:sqlite';
 import { fileWriter, parquetWriteRows } from 'hyparquet-writer';
-import type { ColumnType, Table } from '../../catalogue/tables/column.ts';
+import type { ColumnType, Table } from '#catalogue/tables/column.ts';
 import type { ExportFormat } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 import type { OutFolder } from '../output/out-folder.ts';

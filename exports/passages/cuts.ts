@@ -1,7 +1,7 @@
 // Divides a text into passages of bounded size.
-import { lexiconFor } from '../../extractors/languages/closures/phrases.ts';
-import { sentencesIn } from '../../extractors/text/sentences.ts';
-import { type Span, trimmed } from '../../extractors/text/span.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import { exportLimits } from '../limits.ts';
 
 const { min, max } = exportLimits.passageCharacters;

@@ -1,8 +1,8 @@
 // Joins the printed lines of footnotes, margin notes and translations into runs of text.
-import { writeCanonical } from '../../extractors/layout/canonical.ts';
-import type { Block, FurnitureKind, Layout, Line } from '../../extractors/layout/model.ts';
-import { endsBroken, repeatsMark } from '../../extractors/layout/word-breaks.ts';
-import { lineSpan } from '../../extractors/privacy/publication/open-lines.ts';
+import { writeCanonical } from '#extractors/layout/canonical.ts';
+import type { Block, FurnitureKind, Layout, Line } from '#extractors/layout/model.ts';
+import { endsBroken, repeatsMark } from '#extractors/layout/word-breaks.ts';
+import { lineSpan } from '#extractors/privacy/publication/open-lines.ts';
 import type { Part, Run } from './parts.ts';
 
 /** The furniture that says something of its own. The rest is repeated on each page, struck out, or no part of the minutes. */

@@ -1,5 +1,5 @@
 // The pieces of text from which passages are cut.
-import type { Item, Section } from '../../schemas/record.ts';
+import type { Item, Section } from '#schemas/record.ts';
 
 export interface Part {
   readonly text: string;

@@ -1,8 +1,8 @@
 // Converts a document to the passages that search engines index.
 import { hash } from 'node:crypto';
-import { overlaps, type Span } from '../../extractors/text/span.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { Item, MinutesRecord, Section, SectionRole } from '../../schemas/record.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { Item, MinutesRecord, Section, SectionRole } from '#schemas/record.ts';
 import { exportLimits } from '../limits.ts';
 import { withoutDecisions } from '../search/decision-fields.ts';
 import {

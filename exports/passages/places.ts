@@ -1,11 +1,11 @@
 // Finds the pages and the box of a passage.
-import { pageFinder } from '../../catalogue/rows/passage-rows.ts';
-import { evidenceOf } from '../../extractors/layout/evidence.ts';
-import { enclosing } from '../../extractors/layout/model.ts';
-import { overlaps, type Span } from '../../extractors/text/span.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Box } from '../../schemas/pages.ts';
-import type { Item } from '../../schemas/record.ts';
+import { pageFinder } from '#catalogue/rows/passage-rows.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import { enclosing } from '#extractors/layout/model.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Box } from '#schemas/pages.ts';
+import type { Item } from '#schemas/record.ts';
 import type { Source } from './runs.ts';
 
 export interface Place {

@@ -1,14 +1,14 @@
 // Reads the passages of an exported record from its store.
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { readMeeting } from '../../pipeline/meeting-pages.ts';
-import { publicDocumentOf } from '../../pipeline/public/document.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { readPublicView } from '../../pipeline/public/view.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readText, readVersion } from '../../pipeline/store/records/repository.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { publicDocumentOf } from '#pipeline/public/document.ts';
+import { readMeeting } from '#pipeline/public/meeting-pages.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { readPublicView } from '#pipeline/public/view.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readText, readVersion } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import type { Shown } from '../format.ts';
 import { type PassageDocument, passageDocuments } from './passage-document.ts';
 

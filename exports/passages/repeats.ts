@@ -1,6 +1,6 @@
 // Gives each printed word to one run. In a record, a section may start before its title or contain it, and two items
 // may share a heading.
-import type { Span } from '../../extractors/text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Part, Run } from './parts.ts';
 
 /** An item goes before the text outside items, and a short item before a long one, which may enclose it. */

@@ -1,9 +1,9 @@
 // Arranges the text of a document into runs, which no passage crosses: an item, the text between items, or notes.
 
-import type { Layout } from '../../extractors/layout/model.ts';
-import { linesOutsideItems, spanOf } from '../../extractors/privacy/publication/outside-lines.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { Item, MinutesRecord, Section } from '../../schemas/record.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { linesOutsideItems, spanOf } from '#extractors/privacy/publication/outside-lines.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Item, MinutesRecord, Section } from '#schemas/record.ts';
 import { noteRuns } from './notes.ts';
 import type { Part, Run } from './parts.ts';
 import { offsetOf, withoutRepeats } from './repeats.ts';

@@ -1,9 +1,9 @@
 // Writes one PDF for each meeting.
 import { copyFile } from 'node:fs/promises';
-import { openPublicPdfs } from '../../pipeline/public/pdf/public-pdf.ts';
-import { writeSearchablePdf } from '../../pipeline/public/pdf-writer/searchable-pdf.ts';
-import { openPdfWriter } from '../../pipeline/public/pdf-writer/writer.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { openPublicPdfs } from '#pipeline/public/pdf/public-pdf.ts';
+import { writeSearchablePdf } from '#pipeline/public/pdf-writer/searchable-pdf.ts';
+import { openPdfWriter } from '#pipeline/public/pdf-writer/writer.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import type { ExportSettings, ExportWriter } from '../format.ts';
 import { pdfNamer } from '../office/pdf-names.ts';
 import { documentPath } from '../output/document-files.ts';

@@ -2,10 +2,10 @@
 //
 // https://www.popoloproject.com/specs/ – names and meaning of all fields are theirs. Ids are those of the catalogue.
 
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { transcriptionNote } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { Attendance, Item, MinutesRecord } from '../../schemas/record.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { transcriptionNote } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { Attendance, Item, MinutesRecord } from '#schemas/record.ts';
 import { meetingStart } from '../date-time.ts';
 import { withheldNote } from '../output/withheld-list.ts';
 import { type MeetingFile, withheldIn } from '../selection/meetings.ts';

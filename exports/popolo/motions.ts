@@ -1,7 +1,7 @@
 // Decisions and votes of an item into motions and vote events of Popolo.
 
-import { kindOf } from '../../schemas/decision.ts';
-import type { BallotOption, Decision, DecisionKind, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { kindOf } from '#schemas/decision.ts';
+import type { BallotOption, Decision, DecisionKind, Item, MinutesRecord, Vote } from '#schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import type { Roster } from './roster.ts';
 

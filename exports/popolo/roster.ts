@@ -1,6 +1,6 @@
 // The names of a record into people and organizations of Popolo, each once.
-import type { MinutesRecord } from '../../schemas/record.ts';
-import { maskedName } from '../../schemas/redacted-text.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { maskedName } from '#schemas/redacted-text.ts';
 
 export interface Person {
   readonly id: string;

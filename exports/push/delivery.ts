@@ -1,6 +1,6 @@
 // Sends batches in order while the next one is built, and saves each cursor once everything before it is confirmed.
 
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { replacedGroups } from '../passages/replacements.ts';
 import type { CursorBatch } from './batches.ts';
 import { pushLimits } from './limits.ts';

@@ -1,6 +1,6 @@
 // Repeats a push until it is aborted.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type PushOrder, type PushSummary, pushChanges } from './push.ts';
 
 export interface FollowOptions {

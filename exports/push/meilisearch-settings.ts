@@ -1,6 +1,6 @@
 // Adds what this release needs to the settings of a Meilisearch index. The engine replaces each list that it is sent.
 import type { Settings } from 'meilisearch';
-import { isNewer } from '../../pipeline/store/records/versions.ts';
+import { isNewer } from '#pipeline/store/records/versions.ts';
 import type { settings } from '../meilisearch/meilisearch.ts';
 
 /** The releases that made a field searchable. If an index lacks an older one, its administrator has taken that out. */

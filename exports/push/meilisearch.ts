@@ -9,8 +9,8 @@ import {
   MeilisearchRequestTimeOutError,
 } from 'meilisearch';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { describeNetworkError } from '../../pipeline/network-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { describeNetworkError } from '#pipeline/system/network-errors.ts';
 import { localizedAttributes, passageSettings, replacedFilter, settings } from '../meilisearch/meilisearch.ts';
 import { pushLimits } from './limits.ts';
 import { mergedSettings } from './meilisearch-settings.ts';

@@ -1,7 +1,7 @@
 // An OpenSearch index as the target of `push`. The state is in the `_meta` field of its mapping.
 import { Client, errors } from '@opensearch-project/opensearch';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type IndexDefinition, indexDefinition } from '../opensearch/index-template.ts';
 import { deleteAction, indexAction, replacedQuery } from '../opensearch/opensearch.ts';
 import { pushLimits } from './limits.ts';

@@ -1,7 +1,7 @@
-import { type LeftOutCounts, withOmission } from '../../pipeline/public/left-out.ts';
-import type { Protect } from '../../pipeline/public/protected-store.ts';
-import { lackingIn } from '../../pipeline/public/unanswered.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { type LeftOutCounts, withOmission } from '#pipeline/public/left-out.ts';
+import type { Protect } from '#pipeline/public/protected-store.ts';
+import { lackingIn } from '#pipeline/public/unanswered.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { readPlacements } from '../search/placements.ts';
 import type { SiteAddress } from '../search/site-links.ts';

@@ -1,6 +1,6 @@
 // Retries requests to a search engine with exponential backoff.
 import pRetry, { type Options } from 'p-retry';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export interface RequestFailure {
   /** Null if there was no response. */

@@ -4,10 +4,10 @@
 //   changes/indexes/<index>/<digest>.json
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { isReadOnly, orCorruption } from '../../pipeline/system-errors.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isReadOnly, orCorruption } from '#pipeline/system/system-errors.ts';
 import type { Placements } from '../search/placements.ts';
 
 /** By the id of a document, a digest of its placement. */

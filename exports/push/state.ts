@@ -1,8 +1,8 @@
 // Decides where a push resumes. The state is saved in the search engine, so it is lost and restored with the index.
 import * as z from 'zod';
-import { catalogueVersion } from '../../catalogue/version.ts';
+import { catalogueVersion } from '#catalogue/version.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import packageFile from '../../package.json' with { type: 'json' };
-import { MinutebookError } from '../../pipeline/errors.ts';
 import type { SearchIndex } from './search-index.ts';
 
 /** A release without passages refuses their format. It would leave masked words in such an index. */

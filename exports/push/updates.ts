@@ -1,13 +1,13 @@
 // Converts the change feed to upserts and deletions of search documents, in feed order.
 
 import { Readable } from 'node:stream';
-import type { Omission } from '../../pipeline/public/left-out.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { readCurrentView } from '../../pipeline/public/view.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, readRecord, readVersion } from '../../pipeline/store/records/repository.ts';
-import { shownAs } from '../../schemas/papers.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Omission } from '#pipeline/public/left-out.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { readCurrentView } from '#pipeline/public/view.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, readRecord, readVersion } from '#pipeline/store/records/repository.ts';
+import { shownAs } from '#schemas/papers.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { readPassages } from '../passages/read.ts';

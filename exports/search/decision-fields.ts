@@ -1,10 +1,10 @@
 // Reads the kinds, topics, payees and sums of each item from the catalogue, so that a feed agrees with `decisions` and
 // `spending`. They can change with other documents or an edit, while the item's own record stays the same.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { memoised } from '../../catalogue/memoised.ts';
-import { filtersFinding } from '../../catalogue/outcomes.ts';
-import { payeeName } from '../../catalogue/tables/sums.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { filtersFinding } from '#catalogue/outcomes.ts';
+import { payeeName } from '#catalogue/tables/sums.ts';
 
 /** Each list has a value once. */
 export interface DecisionFields {

@@ -1,14 +1,14 @@
 // Converts an item to the flat document that search engines index.
 
-import { keywordsOf } from '../../catalogue/facets/keywords.ts';
-import { mentionsOf } from '../../catalogue/facets/mentions.ts';
-import { adopted, filtersFinding } from '../../catalogue/outcomes.ts';
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { mainDecisions, standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
-import { transcribedBy } from '../../pipeline/formats/transcriptions/machine-label.ts';
-import { kindOf } from '../../schemas/decision.ts';
-import { decidingVote } from '../../schemas/decision-summary.ts';
-import type { Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { keywordsOf } from '#catalogue/facets/keywords.ts';
+import { mentionsOf } from '#catalogue/facets/mentions.ts';
+import { adopted, filtersFinding } from '#catalogue/outcomes.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { mainDecisions, standingDecisions } from '#extractors/parse/decisions/main-motions.ts';
+import { transcribedBy } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import { kindOf } from '#schemas/decision.ts';
+import { decidingVote } from '#schemas/decision-summary.ts';
+import type { Item, MinutesRecord, Vote } from '#schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import { type DecisionFields, distinct, withoutDecisions } from './decision-fields.ts';
 import { type SiteLinks, type SitePlace, siteLinks } from './site-links.ts';

@@ -2,14 +2,14 @@
 // the meetings of a paper or an extract. None of that is in its record, so it can change without an entry in the change feed.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { readPaperLinks } from '../../catalogue/links/papers/writing.ts';
-import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
-import { readMeetingParts } from '../../catalogue/versions/extract-files.ts';
-import { earlierVersions } from '../../catalogue/versions/lists.ts';
-import type { MeetingPart, PaperLink, ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
-import type { DocumentKind } from '../../schemas/record.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { readPaperLinks } from '#catalogue/links/papers/writing.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import { readMeetingParts } from '#catalogue/versions/extract-files.ts';
+import { earlierVersions } from '#catalogue/versions/lists.ts';
+import type { MeetingPart, PaperLink, ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 import { readDecisionFields } from './decision-fields.ts';
 import { type CatalogueFields, type FeedMeeting, searchId } from './item-document.ts';
 import { readSitePlaces, type SiteAddress } from './site-links.ts';

@@ -1,7 +1,7 @@
 // Works out where the website shows each item and page of a search feed.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { hasPage, isPublished } from '../site/documents/archive.ts';
 import { itemAnchors, type NumberedItem, paths } from '../site/paths.ts';
 

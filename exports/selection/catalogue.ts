@@ -1,8 +1,8 @@
 // Chooses the catalogue that an export selects from.
-import { catalogueFileOrTemporary, clearedCatalogueFile, publicCatalogueFile } from '../../catalogue/location.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { catalogueFileOrTemporary, clearedCatalogueFile, publicCatalogueFile } from '#catalogue/location.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 
 interface Source {
   readonly store: Store;

@@ -1,7 +1,7 @@
 // Gives each exported record the date that the catalogue of its audience has settled.
-import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export const withDate = (record: MinutesRecord, date: string | undefined): MinutesRecord =>
   date === undefined ? record : { ...record, meeting: { ...record.meeting, date } };

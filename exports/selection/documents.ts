@@ -1,12 +1,12 @@
 // Selects the documents of an export, one at a time.
 
-import type { Omission } from '../../pipeline/public/left-out.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { type PublicView, readPublicView } from '../../pipeline/public/view.ts';
-import type { Withheld } from '../../pipeline/public/withheld.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { currentRecords, readRecord, readVersion } from '../../pipeline/store/records/repository.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Omission } from '#pipeline/public/left-out.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { type PublicView, readPublicView } from '#pipeline/public/view.ts';
+import type { Withheld } from '#pipeline/public/withheld.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { currentRecords, readRecord, readVersion } from '#pipeline/store/records/repository.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import { openChangeFeed } from '../changes/feed.ts';
 import type { Gone, Shown } from '../format.ts';

@@ -1,11 +1,11 @@
 // Tests a meeting against the filter of an export.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { currentBodyId } from '../../catalogue/current-ids.ts';
-import { type Filter, hasText, hasWords, scopesFitting } from '../../catalogue/filter.ts';
-import { textOrNull } from '../../catalogue/links/values.ts';
-import { namedScopes, scopeOf } from '../../catalogue/organizations.ts';
-import type { Meeting } from '../../schemas/record.ts';
+import { currentBodyId } from '#catalogue/current-ids.ts';
+import { type Filter, hasText, hasWords, scopesFitting } from '#catalogue/filter.ts';
+import { textOrNull } from '#catalogue/links/values.ts';
+import { namedScopes, scopeOf } from '#catalogue/organizations.ts';
+import type { Meeting } from '#schemas/record.ts';
 
 export type { Filter };
 

@@ -1,10 +1,10 @@
 // Gives each exported record the kind that the catalogue has settled.
-import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { mayBeMisjudged } from '../../catalogue/kinds/file-name.ts';
-import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { shownAs } from '../../schemas/papers.ts';
-import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { mayBeMisjudged } from '#catalogue/kinds/file-name.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { shownAs } from '#schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '#schemas/record.ts';
 
 /** `catalogue` updates the full catalogue. It is called only when a record's kind may be in doubt. */
 export function kindSettler(

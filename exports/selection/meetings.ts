@@ -1,12 +1,12 @@
 // Finds the other files of an exported record's meeting, for formats in which a meeting is one object.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import { requireSnapshot } from '../../catalogue/live/snapshot.ts';
-import { readPublicView } from '../../pipeline/public/view.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readVersion } from '../../pipeline/store/records/repository.ts';
-import { shownAs } from '../../schemas/papers.ts';
-import type { DocumentKind, MinutesRecord } from '../../schemas/record.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import { readPublicView } from '#pipeline/public/view.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readVersion } from '#pipeline/store/records/repository.ts';
+import { shownAs } from '#schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '#schemas/record.ts';
 import type { ExportSettings } from '../format.ts';
 
 /** A document of a meeting that has extracts. */

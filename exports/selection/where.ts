@@ -1,7 +1,7 @@
 // A condition in SQL, as a user writes it, into the ids of the documents for which it holds.
 import * as z from 'zod';
-import { ask } from '../../catalogue/query/query.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { ask } from '#catalogue/query/query.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 /** What a condition may speak of, by the name it uses: columns of the catalogue's tables. */
 export const whereColumns = {

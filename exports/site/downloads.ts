@@ -1,6 +1,6 @@
 // The CSV and JSON downloads of each year, and the page that lists them.
-import { kindOf } from '../../schemas/decision.ts';
-import type { BallotOption, MinutesRecord } from '../../schemas/record.ts';
+import { kindOf } from '#schemas/decision.ts';
+import type { BallotOption, MinutesRecord } from '#schemas/record.ts';
 import { byteOrderMark, type Cell, csvLine } from '../csv/csv.ts';
 import { decisionText } from '../decision-text.ts';
 import { type Archive, isMain, type Meeting } from './documents/archive.ts';

@@ -1,7 +1,7 @@
 // Checks the user's logo and embeds it in the style sheet, where an SVG can neither run scripts nor load anything.
 import { readFile, stat } from 'node:fs/promises';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { errnoOf } from '../../pipeline/system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 
 /** Every visitor loads it before the first page appears. */
 export const maxLogoKilobytes = 500;

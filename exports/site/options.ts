@@ -1,5 +1,5 @@
 // The options and the report of `publish`, which the CLI and the library share.
-import type { LeftOutCounts } from '../../pipeline/public/left-out.ts';
+import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
 
 export const siteLocales = ['da', 'en'] as const;
 export type SiteLocale = (typeof siteLocales)[number];

@@ -1,5 +1,5 @@
 // The owner's links in the footer of every page.
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { SiteOptions } from './options.ts';
 
 const kinds = ['contact', 'privacy', 'accessibility'] as const;

@@ -1,6 +1,6 @@
 // The paths of a site. They are lowercase ASCII, and made of ids and public names only.
-import { slug } from '../../catalogue/links/names.ts';
-import type { Item } from '../../schemas/record.ts';
+import { slug } from '#catalogue/links/names.ts';
+import type { Item } from '#schemas/record.ts';
 import { digestOf } from './version.ts';
 
 const idDigits = 16;

@@ -1,15 +1,10 @@
 // Adds the rebuilt PDF of each meeting, unless the site has it already.
 import type { DatabaseSync } from 'node:sqlite';
-import { readAhead } from '../../catalogue/read-ahead.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import {
-  openPublicPdfs,
-  type PublicPdf,
-  type PublicPdfs,
-  publicPdfVersion,
-} from '../../pipeline/public/pdf/public-pdf.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { readVersion } from '../../pipeline/store/records/repository.ts';
+import { readAhead } from '#catalogue/read-ahead.ts';
+import { openPublicPdfs, type PublicPdf, type PublicPdfs, publicPdfVersion } from '#pipeline/public/pdf/public-pdf.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { readVersion } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { Meeting } from './documents/archive.ts';
 import type { Run } from './documents/sources.ts';
 import type { SiteFolder } from './folder/site-folder.ts';

@@ -2,16 +2,16 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { catalogueFault } from '../../catalogue/faults.ts';
-import { parseFilter } from '../../catalogue/filter.ts';
-import { catalogueFileOf } from '../../catalogue/location.ts';
-import { publishedSearches } from '../../catalogue/news/published.ts';
-import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
-import { siteAssetsFolder } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { isInside } from '../../pipeline/local-paths.ts';
-import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
-import { outputFault } from '../../pipeline/system-errors.ts';
+import { catalogueFault } from '#catalogue/faults.ts';
+import { parseFilter } from '#catalogue/filter.ts';
+import { catalogueFileOf } from '#catalogue/location.ts';
+import { publishedSearches } from '#catalogue/news/published.ts';
+import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import { siteAssetsFolder } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isInside } from '#pipeline/system/local-paths.ts';
+import { outputFault } from '#pipeline/system/system-errors.ts';
 import { continueSite } from './addresses/continuity.ts';
 import { addDecisionPages } from './decisions/page.ts';
 import { localCopyOf, openCache } from './documents/cache.ts';

@@ -1,8 +1,8 @@
 // Reports what was published, what was left out, and what to do about it.
 
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { type LeftOutCounts, withOmission } from '../../pipeline/public/left-out.ts';
-import { howToAnswer } from '../../pipeline/public/unanswered.ts';
+import { type LeftOutCounts, withOmission } from '#pipeline/public/left-out.ts';
+import { howToAnswer } from '#pipeline/public/unanswered.ts';
 import { isPublished } from './documents/archive.ts';
 import type { LeftOut, LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 

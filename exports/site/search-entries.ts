@@ -1,9 +1,9 @@
 // What the site's search finds of a meeting: each item, and the meeting itself with its attendance.
-import { filtersFinding } from '../../catalogue/outcomes.ts';
-import { summaryReader } from '../../catalogue/search/decision-summaries.ts';
-import { standingDecisions } from '../../extractors/parse/decisions/main-motions.ts';
-import { decidingVote } from '../../schemas/decision-summary.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { filtersFinding } from '#catalogue/outcomes.ts';
+import { summaryReader } from '#catalogue/search/decision-summaries.ts';
+import { standingDecisions } from '#extractors/parse/decisions/main-motions.ts';
+import { decidingVote } from '#schemas/decision-summary.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { decisionText } from '../decision-text.ts';
 import { resultLines } from '../result-lines.ts';
 import { bodyFilters, bodyNamesOf, isOfMeeting, type Meeting } from './documents/archive.ts';

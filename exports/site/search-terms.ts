@@ -1,15 +1,15 @@
 // The terms of the site's search index. Pagefind only stores them: tokens, folding and stems are those of the catalogue,
 // and `assets/query.js` looks them up by the same rules.
-import { memoised } from '../../catalogue/memoised.ts';
-import { partFinder } from '../../catalogue/search/compounds.ts';
-import { foldingRules } from '../../catalogue/search/folding.ts';
-import { searchLimits } from '../../catalogue/search/limits.ts';
-import { minorWords } from '../../catalogue/search/minor-words.ts';
-import { markedByCapitals, partialMatches, soughtWords } from '../../catalogue/search/partial-rules.ts';
-import { ignoredPattern, piecePattern } from '../../catalogue/search/query-syntax.ts';
-import { endingsOf } from '../../catalogue/search/spellings.ts';
-import { stemmedLanguages, stemOf } from '../../catalogue/search/stems.ts';
-import { joinedPattern } from '../../catalogue/search/variants.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { partFinder } from '#catalogue/search/compounds.ts';
+import { foldingRules } from '#catalogue/search/folding.ts';
+import { searchLimits } from '#catalogue/search/limits.ts';
+import { minorWords } from '#catalogue/search/minor-words.ts';
+import { markedByCapitals, partialMatches, soughtWords } from '#catalogue/search/partial-rules.ts';
+import { ignoredPattern, piecePattern } from '#catalogue/search/query-syntax.ts';
+import { endingsOf } from '#catalogue/search/spellings.ts';
+import { stemmedLanguages, stemOf } from '#catalogue/search/stems.ts';
+import { joinedPattern } from '#catalogue/search/variants.ts';
 
 /** The first letter of each kind of extra term. Folding replaces these letters, so no word has them. */
 const marks = { stem: 'ð', part: 'đ', ending: 'þ' } as const;

@@ -1,6 +1,6 @@
 // The sitemap of a site, as sitemaps.org defines it.
 // The sitemap package only streams, and collecting its parts for the site folder takes more code than this.
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { element, xmlDocument } from '../xml/markup.ts';
 import type { SiteFile } from './folder/site-folder.ts';
 

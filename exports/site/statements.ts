@@ -1,8 +1,8 @@
 // What the site states of a record: no doubtful outcomes, and no paragraphs as titles. Its JSON files are not affected.
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { withoutDissentFrom } from '../../pipeline/public/unreviewed-ballots.ts';
-import { undecidedDisputes } from '../../schemas/dispute.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { withoutDissentFrom } from '#pipeline/public/unreviewed-ballots.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** Characters. A longer title is a paragraph, as in old minutes, which have no headings. */
 const maxTitle = 160;

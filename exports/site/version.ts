@@ -1,6 +1,6 @@
 // Keys that change whenever the files of a site may, so that a rerun can skip the others.
 import { hash } from 'node:crypto';
-import { catalogueVersion } from '../../catalogue/version.ts';
+import { catalogueVersion } from '#catalogue/version.ts';
 import packageFile from '../../package.json' with { type: 'json' };
 
 /** Raised whenever the same public records may give other files. */

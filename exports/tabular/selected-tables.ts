@@ -1,14 +1,14 @@
 // Copies the catalogue's rows for some documents into a temporary database, so that writing them holds no lock.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { openForWriting, requireVersion } from '../../catalogue/database.ts';
-import { catalogueFault } from '../../catalogue/faults.ts';
-import { addIndices, defineTables } from '../../catalogue/table-creation.ts';
-import type { Table } from '../../catalogue/tables/column.ts';
-import { quoted } from '../../catalogue/tables/definitions.ts';
-import { documents } from '../../catalogue/tables/documents.ts';
-import { recordTables, tables } from '../../catalogue/tables/tables.ts';
-import { isHeld } from '../../catalogue/tables/views.ts';
-import { catalogueVersion } from '../../catalogue/version.ts';
+import { openForWriting, requireVersion } from '#catalogue/database.ts';
+import { catalogueFault } from '#catalogue/faults.ts';
+import { addIndices, defineTables } from '#catalogue/table-creation.ts';
+import type { Table } from '#catalogue/tables/column.ts';
+import { quoted } from '#catalogue/tables/definitions.ts';
+import { documents } from '#catalogue/tables/documents.ts';
+import { recordTables, tables } from '#catalogue/tables/tables.ts';
+import { isHeld } from '#catalogue/tables/views.ts';
+import { catalogueVersion } from '#catalogue/version.ts';
 import type { ExportSettings } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 

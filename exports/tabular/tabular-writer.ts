@@ -1,9 +1,9 @@
 // Collects the ids of an export's documents, and then writes the catalogue's rows for them, table by table.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../catalogue/check-up/rows.ts';
-import type { Table } from '../../catalogue/tables/column.ts';
-import { meetings } from '../../catalogue/tables/meetings.ts';
-import { isHeld } from '../../catalogue/tables/views.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import type { Table } from '#catalogue/tables/column.ts';
+import { meetings } from '#catalogue/tables/meetings.ts';
+import { isHeld } from '#catalogue/tables/views.ts';
 import type { ExportSettings, ExportWriter } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openRemovals } from '../output/removals.ts';

@@ -1,6 +1,6 @@
 // Converts spans of the canonical text to anchors and back. The text may have changed in between, as after new OCR.
 
-import type { Anchor } from '../../schemas/edits/anchor.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout } from '../layout/model.ts';
 import { rowAt } from '../layout/tables/table-view.ts';

@@ -1,16 +1,9 @@
 // Defines annotations: spans of the canonical text with a role. Every source of facts gives these.
 
-import type { IssueCode } from '../../schemas/codes.ts';
-import type { FactValues } from '../../schemas/edits/correction.ts';
-import type {
-  AmountKind,
-  AttendanceRole,
-  AttendanceStatus,
-  DecisionKind,
-  Outcome,
-  Vote,
-} from '../../schemas/record.ts';
-import type { Topic } from '../../schemas/topic.ts';
+import type { IssueCode } from '#schemas/codes.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
+import type { AmountKind, AttendanceRole, AttendanceStatus, DecisionKind, Outcome, Vote } from '#schemas/record.ts';
+import type { Topic } from '#schemas/topic.ts';
 import type { NameSpan } from '../languages/names/names.ts';
 import type { BallotOption } from '../languages/word-lists/vote-words.ts';
 import type { Span } from '../text/span.ts';

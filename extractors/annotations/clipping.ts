@@ -1,6 +1,6 @@
 // Resolves anchors whose text may reach into other meetings, because it was anchored before the file was split there.
-import type { Anchor } from '../../schemas/edits/anchor.ts';
-import type { MeetingRange } from '../../schemas/edits/input.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
+import type { MeetingRange } from '#schemas/edits/input.ts';
 import type { Layout } from '../layout/model.ts';
 import { comparePositions, isInRange, positionOfPlace } from '../meetings/position.ts';
 import type { Span } from '../text/span.ts';

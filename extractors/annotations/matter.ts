@@ -1,5 +1,5 @@
 // Defines the plain value from which the outcome of a decision follows.
-import type { Outcome, Vote } from '../../schemas/record.ts';
+import type { Outcome, Vote } from '#schemas/record.ts';
 import type { Span } from '../text/span.ts';
 
 /** What became of a motion. One that nobody seconded is `lost`. */

@@ -1,5 +1,5 @@
 // Turns a linked matter into its outcome. No other module writes the outcome of a decision that was read offline.
-import type { Outcome } from '../../schemas/record.ts';
+import type { Outcome } from '#schemas/record.ts';
 import type { DecisionAnnotation } from './annotation.ts';
 import { carried, type Fate, type LinkedMatter } from './matter.ts';
 

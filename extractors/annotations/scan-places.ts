@@ -1,5 +1,5 @@
 // Places on a scan. Its ink stays where it is, so a place means the same words however OCR spells them.
-import type { Box, PageModel } from '../../schemas/pages.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 
 /** The share of the smaller box that two boxes of the same ink have in common, along the line and across it. */
 const sameInk = { along: 0.3, across: 0.5 } as const;

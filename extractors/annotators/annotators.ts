@@ -1,7 +1,7 @@
 // The sources above the rules, in rising order of precedence. Those that edit facts see a draft of the lower ones.
 
-import type { DocumentInput, MeetingRange } from '../../schemas/edits/input.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
+import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import type { Annotation } from '../annotations/annotation.ts';
 import { isDetail } from '../annotations/details.ts';
 import { barredBy, type Region } from '../annotations/regions.ts';

@@ -1,5 +1,5 @@
 // Finds the motions that decide a list of items, and those on the entries that were pulled from it.
-import type { Decision, Item } from '../../schemas/record.ts';
+import type { Decision, Item } from '#schemas/record.ts';
 import { textKey } from '../annotations/quotes.ts';
 import { firstOffset } from '../annotations/spans.ts';
 import { coverageOf } from '../assemble/consent.ts';

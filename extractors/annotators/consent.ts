@@ -1,6 +1,6 @@
 // Gives each entry of a consent list the outcome of the motion on that list, wherever the motion is printed.
 
-import type { Item, Outcome } from '../../schemas/record.ts';
+import type { Item, Outcome } from '#schemas/record.ts';
 import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
 import { decided } from '../annotations/outcome-table.ts';
 import { regionAt } from '../annotations/regions.ts';

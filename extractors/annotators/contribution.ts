@@ -1,6 +1,6 @@
 // Adds the annotations of a source to those of the lower ones, so that no person is doubled and nothing closed opens.
 
-import type { Vote } from '../../schemas/record.ts';
+import type { Vote } from '#schemas/record.ts';
 import type { Annotation, Source, VoteAnnotation } from '../annotations/annotation.ts';
 import { isFact, restated } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';

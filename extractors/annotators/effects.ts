@@ -3,8 +3,8 @@
 //
 //   Recommendation: That the grant be refused.        Final decision: Council
 //   Decision: Approved.                               Decision: Approved.
-import type { Amount } from '../../schemas/decision.ts';
-import type { Decision, Item, Outcome } from '../../schemas/record.ts';
+import type { Amount } from '#schemas/decision.ts';
+import type { Decision, Item, Outcome } from '#schemas/record.ts';
 import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
 import { type Effect, type LinkedMatter, passing } from '../annotations/matter.ts';
 import { decided } from '../annotations/outcome-table.ts';

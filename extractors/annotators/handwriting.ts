@@ -1,5 +1,5 @@
 // Drops the facts that were found in the noise that OCR makes of handwriting.
-import type { DocumentInput, MeetingRange } from '../../schemas/edits/input.ts';
+import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
 import type { Annotation } from '../annotations/annotation.ts';
 import { firstOffset, overlap } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';

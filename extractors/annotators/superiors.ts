@@ -1,7 +1,7 @@
 // Detects that a committee's approval must be confirmed by a higher body.
 //
 //   Approved, subject to ratification by the Council.        Sagen afgøres af: Byrådet
-import type { Item } from '../../schemas/record.ts';
+import type { Item } from '#schemas/record.ts';
 import { firstOffset, hull } from '../annotations/spans.ts';
 import { sentencesOf } from '../assemble/details/place.ts';
 import { cuesIn, detailWords, hasCue } from '../assemble/details/words.ts';

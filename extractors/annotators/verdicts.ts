@@ -2,7 +2,7 @@
 //
 //   Collection of Refuse        Consent agenda: Rejecting all bids        SECONDER: None        The motion failed.
 //   a title                     an entry of a list that is carried        an empty field        a verdict
-import type { Decision, Item, Outcome, Vote } from '../../schemas/record.ts';
+import type { Decision, Item, Outcome, Vote } from '#schemas/record.ts';
 import type { DecisionAnnotation } from '../annotations/annotation.ts';
 import { type Effect, passing } from '../annotations/matter.ts';
 import { sharedLength, united } from '../annotations/spans.ts';

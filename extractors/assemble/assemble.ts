@@ -1,7 +1,7 @@
 // The assembler: turns the annotations of all sources into facts, and derives their evidence.
 
-import { statusColumn } from '../../schemas/edits/supplied.ts';
-import type { Attendance } from '../../schemas/record.ts';
+import { statusColumn } from '#schemas/edits/supplied.ts';
+import type { Attendance } from '#schemas/record.ts';
 import type { Annotation, FactAnnotation } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
 import { barredSpans } from '../annotations/regions.ts';

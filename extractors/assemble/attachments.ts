@@ -1,6 +1,6 @@
 // Builds attachments from annotations, and links them to the links, files and pages of the PDF.
 
-import type { Attachment } from '../../schemas/record.ts';
+import type { Attachment } from '#schemas/record.ts';
 import type { Annotation, AttachmentAnnotation } from '../annotations/annotation.ts';
 import { ruleOf } from '../annotations/annotation.ts';
 import { sharedLength, spansIn } from '../annotations/spans.ts';

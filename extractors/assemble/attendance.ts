@@ -1,6 +1,6 @@
 // Builds the attendance from annotations.
 
-import type { Attendance } from '../../schemas/record.ts';
+import type { Attendance } from '#schemas/record.ts';
 import type { Annotation, AttendeeAnnotation } from '../annotations/annotation.ts';
 import { originalOf, ruleOf } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';

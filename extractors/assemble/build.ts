@@ -1,6 +1,6 @@
 // Builds the facts of one role: merges its annotations, parses each, and sets the values that a person typed.
-import { mainFields } from '../../schemas/confirmation.ts';
-import type { FactValues } from '../../schemas/edits/correction.ts';
+import { mainFields } from '#schemas/confirmation.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
 import {
   type Annotation,
   type AnnotationOf,

@@ -1,7 +1,7 @@
 // Links arrivals, departures and recusals to the assembled people and items. An absence from some items, or a
 // presence for some, becomes the departures and arrivals around them.
 
-import type { Attendance, AttendanceChange } from '../../schemas/record.ts';
+import type { Attendance, AttendanceChange } from '#schemas/record.ts';
 import { barredBy } from '../annotations/regions.ts';
 import { itemSpan } from '../annotations/spans.ts';
 import { evidenceOf } from '../layout/evidence.ts';

@@ -1,7 +1,7 @@
 // Marks the facts of a record as confirmed. The migration of older records uses this module too.
-import { type Confirmable, withConfirmed } from '../../schemas/confirmation.ts';
-import type { FactValues } from '../../schemas/edits/fact-values.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { type Confirmable, withConfirmed } from '#schemas/confirmation.ts';
+import type { FactValues } from '#schemas/edits/fact-values.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { meetingFields } from '../annotations/annotation.ts';
 import { valuesOf } from './typed-values.ts';
 

@@ -2,7 +2,7 @@
 //
 //   Ek pulled item 4. Motion to approve items 3 through 5 except item 4. Carried.        covers 3 and 5
 
-import type { Item, Vote } from '../../schemas/record.ts';
+import type { Item, Vote } from '#schemas/record.ts';
 import { firstOffset } from '../annotations/spans.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { decisionMatchers } from '../parse/decisions/matchers.ts';

@@ -1,6 +1,6 @@
 // Builds decisions from annotations. Their amounts and dissent are added in `details/`, once they are placed.
 
-import type { Decision } from '../../schemas/record.ts';
+import type { Decision } from '#schemas/record.ts';
 import { type DecisionAnnotation, passagesOf, ruleOf } from '../annotations/annotation.ts';
 import { spansIn } from '../annotations/spans.ts';
 import type { Lexicon } from '../languages/lexicon.ts';

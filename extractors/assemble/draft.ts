@@ -1,5 +1,5 @@
 // The input and the output of the assembler.
-import type { Meeting } from '../../schemas/record.ts';
+import type { Meeting } from '#schemas/record.ts';
 import type { Annotation } from '../annotations/annotation.ts';
 import type { Segmented } from '../outline/model.ts';
 import type { Movement } from '../parse/people/changes.ts';

@@ -2,7 +2,7 @@
 //
 //   Motion carried, with Ek voting no on item B.        Noes: Holm (item 4 only)
 
-import type { Dissent, Item, Vote } from '../../schemas/record.ts';
+import type { Dissent, Item, Vote } from '#schemas/record.ts';
 import { factSpan, hull } from '../annotations/spans.ts';
 import { evidenceOf } from '../layout/evidence.ts';
 import type { Scope } from '../parse/context.ts';

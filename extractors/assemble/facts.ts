@@ -1,13 +1,13 @@
 // Defines the facts of a meeting, from which its record is made.
 
-import type { Closure } from '../../schemas/closure.ts';
-import type { Issue, IssueCode } from '../../schemas/codes.ts';
-import type { Dispute } from '../../schemas/dispute.ts';
-import type { SeenPage, Unpublished } from '../../schemas/edits/clearance.ts';
-import type { FactRole, Target } from '../../schemas/edits/correction.ts';
-import type { MeetingRange } from '../../schemas/edits/input.ts';
-import type { Supplied } from '../../schemas/edits/supplied.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { Issue, IssueCode } from '#schemas/codes.ts';
+import type { Dispute } from '#schemas/dispute.ts';
+import type { SeenPage, Unpublished } from '#schemas/edits/clearance.ts';
+import type { FactRole, Target } from '#schemas/edits/correction.ts';
+import type { MeetingRange } from '#schemas/edits/input.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
+import type { Evidence } from '#schemas/evidence.ts';
 import type {
   AppliedModel,
   ApprovalStatus,
@@ -19,7 +19,7 @@ import type {
   Meeting,
   Outcome,
   Review,
-} from '../../schemas/record.ts';
+} from '#schemas/record.ts';
 import type { Annotation, ClosedAnnotation, FactAnnotation, Role, Source } from '../annotations/annotation.ts';
 import type { DetailCandidate } from '../annotations/details.ts';
 import type { Region } from '../annotations/regions.ts';

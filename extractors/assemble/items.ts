@@ -1,6 +1,6 @@
 // Builds the items of an outline, still without their decisions, votes, attachments and people.
 
-import type { Item } from '../../schemas/record.ts';
+import type { Item } from '#schemas/record.ts';
 import { type HeadingAnnotation, originalOf, ruleOf } from '../annotations/annotation.ts';
 import { itemSpan, overlap, sharedLength } from '../annotations/spans.ts';
 import { evidenceOf, pageAt, pageEvidenceOf } from '../layout/evidence.ts';

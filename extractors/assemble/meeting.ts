@@ -1,8 +1,8 @@
 // Builds the header fields of the meeting from annotations.
 
-import { withConfirmed } from '../../schemas/confirmation.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Meeting } from '../../schemas/record.ts';
+import { withConfirmed } from '#schemas/confirmation.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Meeting } from '#schemas/record.ts';
 import type { MeetingField } from '../annotations/annotation.ts';
 import {
   annotationSources,

@@ -1,6 +1,6 @@
 // Places decisions, votes and attachments under their items, links votes to decisions, and numbers them all.
 
-import type { Attachment, Decision, Item, Vote } from '../../schemas/record.ts';
+import type { Attachment, Decision, Item, Vote } from '#schemas/record.ts';
 import type {
   AttachmentAnnotation,
   DecisionAnnotation,

@@ -5,7 +5,7 @@
 //   left before item 3, back for 5  + + - - + +
 //   recused from items 3 and 6      + + - + + -
 
-import type { Attendance, AttendanceChange, Ballot, Item } from '../../schemas/record.ts';
+import type { Attendance, AttendanceChange, Ballot, Item } from '#schemas/record.ts';
 import { firstOffset } from '../annotations/spans.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { isReturn } from '../parse/people/clauses.ts';

@@ -1,9 +1,9 @@
 // Lists the facts of a record that a correction can name.
 
-import { type Confirmable, isConfirmed, mainFields } from '../../schemas/confirmation.ts';
-import type { FactRole, FactValues } from '../../schemas/edits/correction.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { type Confirmable, isConfirmed, mainFields } from '#schemas/confirmation.ts';
+import type { FactRole, FactValues } from '#schemas/edits/correction.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { meetingFields } from '../annotations/annotation.ts';
 import { valuesOf } from './typed-values.ts';
 

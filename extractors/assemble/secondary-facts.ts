@@ -2,10 +2,10 @@
 // history, referrals and actions of items. The review app uses this module too.
 
 import type { ZodType } from 'zod';
-import { type Confirmable, withConfirmed } from '../../schemas/confirmation.ts';
-import { type FactValues, type SecondaryRole, valuesBySecondaryRole } from '../../schemas/edits/fact-values.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
+import { type Confirmable, withConfirmed } from '#schemas/confirmation.ts';
+import { type FactValues, type SecondaryRole, valuesBySecondaryRole } from '#schemas/edits/fact-values.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Item, Meeting, MinutesRecord } from '#schemas/record.ts';
 import { firstOffset, sharedLength } from '../annotations/spans.ts';
 import type { Span } from '../text/span.ts';
 import { changedValues, withRule } from './typed-values.ts';

@@ -2,7 +2,7 @@
 //
 //   R-12 A. Quill, B. Finch: That we buy a mower. Carried.      That we buy a mower
 //   Resolution 2031-12⏎Sale of the old school                   Resolution 2031-12 Sale of the old school
-import type { Item } from '../../schemas/record.ts';
+import type { Item } from '#schemas/record.ts';
 import { firstOffset, hull, sharedLength } from '../annotations/spans.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { evidenceOf } from '../layout/evidence.ts';

@@ -1,6 +1,6 @@
 // Gives a decision of business the topic that a language model or a reviewer has stated. Nothing else guesses one.
-import type { Decision } from '../../schemas/record.ts';
-import type { Topic } from '../../schemas/topic.ts';
+import type { Decision } from '#schemas/record.ts';
+import type { Topic } from '#schemas/topic.ts';
 import { type FactAnnotation, originalOf } from '../annotations/annotation.ts';
 import { markCorrected } from './typed-values.ts';
 

@@ -1,9 +1,9 @@
 // Reads and replaces the values that a correction can set on a fact.
-import { type Confirmable, isConfirmed, mainFields, withConfirmed } from '../../schemas/confirmation.ts';
-import { isDoubtful } from '../../schemas/decision.ts';
-import type { FactValues } from '../../schemas/edits/correction.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Amount, Attachment, Attendance, Decision, Item, Vote } from '../../schemas/record.ts';
+import { type Confirmable, isConfirmed, mainFields, withConfirmed } from '#schemas/confirmation.ts';
+import { isDoubtful } from '#schemas/decision.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Amount, Attachment, Attendance, Decision, Item, Vote } from '#schemas/record.ts';
 
 export const valuesOf = {
   heading: ({ title, number, level, caseNumber }: Item): FactValues => ({ title, number, level, caseNumber }),

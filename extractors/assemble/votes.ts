@@ -1,7 +1,7 @@
 // Builds votes from annotations.
 
-import type { FactValues } from '../../schemas/edits/correction.ts';
-import type { Ballot, Vote } from '../../schemas/record.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
+import type { Ballot, Vote } from '#schemas/record.ts';
 import type { Scope } from '../parse/context.ts';
 import { voteAt } from '../parse/votes/vote-text.ts';
 import { reconciled } from '../parse/votes/votes.ts';

@@ -1,6 +1,6 @@
 // Turns the raw scores of the extractors into calibrated confidences: of facts with 0.9, nine in ten are right.
 import * as z from 'zod';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Agreement } from '../assemble/agreement.ts';
 import { agreementConfidence } from './agreement.ts';
 import committed from './calibration.json' with { type: 'json' };

@@ -1,6 +1,6 @@
 // Computes the language-independent features from which the confidence of each fact is estimated.
 // Every feature is oriented so that a higher value speaks for the fact. The fit allows no negative weights.
-import type { Attachment, Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import type { Attachment, Decision, Item, MinutesRecord, Vote } from '#schemas/record.ts';
 
 export type Features = Readonly<Record<string, number>>;
 

@@ -1,7 +1,7 @@
 // Lowers the confidence of facts whose words OCR was unsure of. The calibration data has too few scans to fit this.
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Word } from '../../schemas/pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Word } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { linesIn } from '../layout/evidence.ts';
 import type { Layout } from '../layout/model.ts';
 import { overlaps } from '../text/span.ts';

@@ -1,5 +1,5 @@
 // Computes the expected F1 score of a record from its confidences and its likely misses.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { meetingFields } from '../annotations/annotation.ts';
 import type { SourceNotes } from '../assemble/facts.ts';
 import { type Features, logOdds, meanOf } from './features.ts';

@@ -1,5 +1,5 @@
 // Lists the candidates of every source for one meeting, and what became of each.
-import { isConfirmed } from '../../schemas/confirmation.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
 import {
   type Annotation,
   annotationSources,

@@ -1,5 +1,5 @@
 // Lists the tagger's near misses: the candidates that gave no fact, but are likely enough to show to a reviewer.
-import type { FactRole, FactValues, Suggestion } from '../../schemas/edits/correction.ts';
+import type { FactRole, FactValues, Suggestion } from '#schemas/edits/correction.ts';
 import { meetingFields } from '../annotations/annotation.ts';
 import { textKey } from '../annotations/quotes.ts';
 import { byStart, overlapIndex } from '../annotations/spans.ts';

@@ -2,7 +2,7 @@
 //
 //   Det  vedtoges   at   yde        ← handwriting
 //   Det vedtoges at yde             ← layer, before it is stretched: "at" lands on bare paper
-import type { Box, PageModel, Word } from '../../schemas/pages.ts';
+import type { Box, PageModel, Word } from '#schemas/pages.ts';
 import { runsOf } from '../text/runs.ts';
 import { around } from './pictures.ts';
 import { scanLayer } from './scan-layer.ts';

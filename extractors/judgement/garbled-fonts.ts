@@ -1,5 +1,5 @@
 // Finds the fonts whose letters spell nothing, on pages whose other text is sound: `&RXQFLOORUV` for `Councillors`.
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { judgementThresholds as t } from './thresholds.ts';
 import { gibberishShare } from './wording.ts';
 

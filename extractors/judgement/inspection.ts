@@ -1,6 +1,6 @@
 // Decides what only the pixels of a page can tell, and applies the answer. Looking at them costs far less than OCR.
-import type { Box, PageImage, PageModel, Word } from '../../schemas/pages.ts';
-import { redactedText } from '../../schemas/redacted-text.ts';
+import type { Box, PageImage, PageModel, Word } from '#schemas/pages.ts';
+import { redactedText } from '#schemas/redacted-text.ts';
 import { isStretched, wholeLines } from './estimated-boxes.ts';
 import { isMostlySound, type PageJudgement } from './page-judgement.ts';
 import { centreIn, isInBody, picturesOf } from './pictures.ts';

@@ -1,5 +1,5 @@
 // A read document into one judgement a page: whether its text layer can be read, or the page must be recognised.
-import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
+import type { PageModel, ReadDocument } from '#schemas/pages.ts';
 import { detectLanguage } from '../languages/detection.ts';
 import { lexicons } from '../languages/languages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';

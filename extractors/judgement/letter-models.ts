@@ -1,5 +1,5 @@
 // The tables of letters of every language into models, by the two letters of the language.
-import { letterTables } from '../../languages/compiled/letters.ts';
+import { letterTables } from '#languages/compiled/letters.ts';
 import { type LetterModel, letterModel } from './letter-model.ts';
 
 /** In the order of their codes. */

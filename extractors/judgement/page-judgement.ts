@@ -1,5 +1,5 @@
 // A page and its language into the judgement of its text layer.
-import type { Box, LayerFinding, PageModel, Word } from '../../schemas/pages.ts';
+import type { Box, LayerFinding, PageModel, Word } from '#schemas/pages.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { garbledWords } from './garbled-fonts.ts';
 import { around, isInBody, type Pictured, picturesOf } from './pictures.ts';

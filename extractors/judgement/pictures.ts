@@ -1,5 +1,5 @@
 // The images of a page into how much of it they cover, alone or as strips and tiles of one picture.
-import type { Box, PageModel } from '../../schemas/pages.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import { judgementThresholds as t } from './thresholds.ts';
 
 export interface Pictured {

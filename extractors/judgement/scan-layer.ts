@@ -2,7 +2,7 @@
 //
 // Scanners lay the recognised words invisibly over, or painted under, the picture of the page. What they say is what the
 // picture shows, so on such a page they are read; on a page of ordinary text hidden words stay hidden.
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { picturesOf } from './pictures.ts';
 import { judgementThresholds as t } from './thresholds.ts';
 

@@ -1,5 +1,5 @@
 // Finds the pages that repeat the scan before them in type, as in the PDFs of Transkribus, and empties them.
-import type { PageModel, TextStyle } from '../../schemas/pages.ts';
+import type { PageModel, TextStyle } from '#schemas/pages.ts';
 import { diceCoefficient } from '../text/similarity.ts';
 import { picturesOf } from './pictures.ts';
 import { readWords } from './scan-layer.ts';

@@ -1,6 +1,6 @@
 // The lexicons of all languages. A file of word lists is parsed when it is first read.
-import { settingsByRank } from '../../languages/compiled/settings.ts';
-import { wordListJson } from '../../languages/compiled/word-lists.ts';
+import { settingsByRank } from '#languages/compiled/settings.ts';
+import { wordListJson } from '#languages/compiled/word-lists.ts';
 import type { Language } from './language.ts';
 import { type Lexicon, lexiconOf } from './lexicon.ts';
 

@@ -1,5 +1,5 @@
 // Reads the approval status that a watermark states, in any language: word processors stamp `DRAFT` on Danish minutes.
-import type { ApprovalStatus } from '../../schemas/record.ts';
+import type { ApprovalStatus } from '#schemas/record.ts';
 import { fold } from '../text/folding.ts';
 import { firstPhrase, type PhraseMatcher, phraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { lexicons } from './languages.ts';

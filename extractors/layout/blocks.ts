@@ -1,5 +1,5 @@
 // The body rows of all pages → blocks in reading order: regions, their paragraphs, and sentences that cross a break.
-import type { PageModel } from '../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { withMarginNotes } from './columns/margin-notes.ts';
 import { marginalia, withNotes, withWrappedLines } from './columns/marginalia.ts';
 import { bothColumnsOf, gutterOf, type Matter, stretchesOf } from './columns/matter-columns.ts';

@@ -1,6 +1,6 @@
 // Finds where a span of the canonical text is printed: its lines, pages and boxes.
 
-import type { Evidence } from '../../schemas/evidence.ts';
+import type { Evidence } from '#schemas/evidence.ts';
 import { memoised } from '../text/memoised.ts';
 import type { Span } from '../text/offsets.ts';
 import { displayedBox, pdfPageOf } from './geometry/logical-pages.ts';

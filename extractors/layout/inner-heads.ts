@@ -2,7 +2,7 @@
 //
 //   … and thanked all. **REPORTS.** **Letter 12/20, of the mayor:** Sends the accounts.      ← minutes set without a break
 //   The letter was noted. **Motion 7/20:** Asks for a bridge.
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { runsOf } from '../text/runs.ts';
 import { lineOf } from './lines.ts';
 import type { Block, Line } from './model.ts';

@@ -3,7 +3,7 @@
 //   The council asked the engineers for a second opinion on
 //   the        longer         of        the         bridges.
 
-import type { PageModel } from '../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { gapsOf, hasVerticalRule, wordsOfLines } from './geometry/measures.ts';
 import { lineOf, mostCommon } from './lines.ts';
 import { type Line, right } from './model.ts';

@@ -1,5 +1,5 @@
 // Pages of words → the laid-out document: furniture apart, blocks in reading order, one canonical text.
-import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
+import type { PageModel, ReadDocument, Word } from '#schemas/pages.ts';
 import { readWords } from '../judgement/scan-layer.ts';
 import { memoised } from '../text/memoised.ts';
 import { type BodyPart, blocksOf, isTranscription } from './blocks.ts';

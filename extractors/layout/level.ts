@@ -4,7 +4,7 @@
 //   styrelsen ska bestå av 5                   layer. The end of a long line is then nearer to the next line than to its
 //                        på ett år             own beginning, and rows would mix.
 //   Holmgren, nyval
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { right } from './model.ts';
 import { levelThresholds as t } from './thresholds.ts';
 

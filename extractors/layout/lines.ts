@@ -1,5 +1,5 @@
 // Words of one baseline → a line with its look: size, bold, italic, underlined, and a lead that is set apart.
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { enclosing, type Line, right, typewriterFont } from './model.ts';
 import { isScan } from './scans/scan.ts';
 import { layoutThresholds as t } from './thresholds.ts';

@@ -1,5 +1,5 @@
 // Finds the words that lie under the links of the pages.
-import type { Box } from '../../schemas/pages.ts';
+import type { Box } from '#schemas/pages.ts';
 import { memoised } from '../text/memoised.ts';
 import type { Span } from '../text/span.ts';
 import type { Layout } from './model.ts';

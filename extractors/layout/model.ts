@@ -1,6 +1,6 @@
 // The laid-out document: blocks of lines in reading order over one canonical text with offsets.
-import type { Position } from '../../schemas/edits/input.ts';
-import type { Box, DocumentInfo, PageModel, Word } from '../../schemas/pages.ts';
+import type { Position } from '#schemas/edits/input.ts';
+import type { Box, DocumentInfo, PageModel, Word } from '#schemas/pages.ts';
 
 /** The font name that layout gives to typewritten text in a scan. */
 export const typewriterFont = 'Typewriter';

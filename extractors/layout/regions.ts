@@ -5,7 +5,7 @@
 //
 //   Mødedato      12. maj 2022   table (a label before each value)
 //   Mødested      Byrådssalen
-import type { PageModel } from '../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { type Column, gridOf, isLabelledBeside, readsByColumn } from './columns/columns.ts';
 import { type Line, right } from './model.ts';
 import type { Row } from './rows.ts';

@@ -3,7 +3,7 @@
 //   Mødested      Byrådssalen          ← one row, two lines
 //   ────────────────────────
 
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { splitAtMargins } from './columns/note-gaps.ts';
 import { hasVerticalRule, wordsOfLines } from './geometry/measures.ts';
 import { joinJustified } from './justified.ts';

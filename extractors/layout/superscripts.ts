@@ -2,7 +2,7 @@
 //
 //                     ᵗʰ
 //   on Friday, March 8   at the office      → on Friday, March 8th at the office
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { sizeOf } from './lines.ts';
 import { enclosing, right } from './model.ts';
 

@@ -4,7 +4,7 @@
 //   MAY 3 – B. EK      SECONDED: A. HOLM      ACCEPTED:
 //   UNANIMOUS
 
-import type { PageModel } from '../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { wordsOfLines } from './geometry/measures.ts';
 import { lineOf } from './lines.ts';
 import { type Line, right } from './model.ts';

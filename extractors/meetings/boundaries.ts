@@ -1,5 +1,5 @@
 // Finds where the meetings of a volume start. Splitting one meeting is worse than joining two, so doubt means no split.
-import type { Position } from '../../schemas/edits/input.ts';
+import type { Position } from '#schemas/edits/input.ts';
 import type { Layout, Line } from '../layout/model.ts';
 import { datesIn, isEmphasised, isIndex, isProse, mentions } from './cues.ts';
 import { isEarlierAndCited, isEnclosedInAgenda, isEnclosure, isOlder } from './enclosures.ts';

@@ -1,6 +1,6 @@
 // Dates the meetings of a volume together: chooses among the dates that each prints, and supplies missing years.
-import type { Anchor } from '../../schemas/edits/anchor.ts';
-import type { MeetingRange } from '../../schemas/edits/input.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
+import type { MeetingRange } from '#schemas/edits/input.ts';
 import { displayedBox, pdfPageOf } from '../layout/geometry/logical-pages.ts';
 import type { Layout } from '../layout/model.ts';
 import { firstOpeningRow } from './boundaries.ts';

@@ -1,6 +1,6 @@
 // Positions in a file. Unlike text offsets, they mean the same for every pipeline version and every split.
-import type { Anchor } from '../../schemas/edits/anchor.ts';
-import type { MeetingRange, Position } from '../../schemas/edits/input.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
+import type { MeetingRange, Position } from '#schemas/edits/input.ts';
 import { columnAt } from '../layout/columns/bands.ts';
 import { turnedBox } from '../layout/geometry/rotation.ts';
 import type { Layout, Line, PageOrigin } from '../layout/model.ts';

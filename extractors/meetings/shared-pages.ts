@@ -1,5 +1,5 @@
 // Finds the running headers, footers, watermarks and columns of a page that meetings share. They apply to each of the meetings.
-import type { PageModel } from '../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import type { Layout, PageBands, PageStamp } from '../layout/model.ts';
 import { splitThresholds as t } from './thresholds.ts';
 

@@ -1,6 +1,6 @@
 // Cuts the pages of one meeting out of a volume.
-import type { MeetingRange, Position } from '../../schemas/edits/input.ts';
-import type { Box, PageModel, ReadDocument, Rule, Word } from '../../schemas/pages.ts';
+import type { MeetingRange, Position } from '#schemas/edits/input.ts';
+import type { Box, PageModel, ReadDocument, Rule, Word } from '#schemas/pages.ts';
 import { logicalPage } from '../layout/geometry/logical-pages.ts';
 import { quarterTurn, turnedBox } from '../layout/geometry/rotation.ts';
 import type { PageOrigin, SliceInfo } from '../layout/model.ts';

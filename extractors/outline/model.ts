@@ -1,5 +1,5 @@
 // The segmented document: head, chain of items with their sections, tail, over the laid-out text.
-import type { DocumentKind, SectionRole } from '../../schemas/record.ts';
+import type { DocumentKind, SectionRole } from '#schemas/record.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import type { Block, Layout } from '../layout/model.ts';
 import type { Span } from '../text/span.ts';

@@ -1,7 +1,7 @@
 // Says whether some letters are a word of a language, and how common that word is.
 //
 //   bestyrelsen: listed      Sogneraadet: old spelling      kloak|udvalgets: compound      bostyrolsen: no word
-import { settingsByCode } from '../../languages/compiled/settings.ts';
+import { settingsByCode } from '#languages/compiled/settings.ts';
 import { letterModels } from '../judgement/letter-models.ts';
 import { type Lexicon, perLexicon } from '../languages/lexicon.ts';
 import { phrasesIn, vocabularyOf } from '../languages/vocabulary.ts';

@@ -1,5 +1,5 @@
 // Decides whether to try our OCR on a page that has another program's OCR layer, and which of the two to keep.
-import type { PageModel } from '../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import type { WordLists } from './dictionary.ts';
 import { isPoor } from './poor-text.ts';
 import { type ScannedPage, scannedPageReader } from './scanned-pages.ts';

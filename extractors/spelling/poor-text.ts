@@ -1,5 +1,5 @@
 // Judges whether the text of a scanned page is poor. OCR's confidence alone stays high on worn type.
-import type { Word } from '../../schemas/pages.ts';
+import type { Word } from '#schemas/pages.ts';
 import { isInBody } from '../judgement/pictures.ts';
 import { isMisread } from './non-words.ts';
 import type { ScannedPage } from './scanned-pages.ts';

@@ -1,5 +1,5 @@
 // Gives each page that OCR has read its tokens and the dictionary of its language.
-import type { PageModel } from '../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { languageOf } from '../judgement/judgement.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { memoised } from '../text/memoised.ts';

@@ -1,5 +1,5 @@
 // Corrects the errors that recur in the OCR of a document, and marks the pages whose text is poor.
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { keepsClosureWords } from './closure-words.ts';
 import { confusionRates, evidenceOf } from './confusions.ts';
 import type { WordLists } from './dictionary.ts';

@@ -1,7 +1,7 @@
 // Joins the words that a scan's text layer has in pieces.
 //
 //   NEW BUSINE SS      the trea surer      →      NEW BUSINESS      the treasurer
-import type { Word } from '../../schemas/pages.ts';
+import type { Word } from '#schemas/pages.ts';
 import { around } from '../judgement/pictures.ts';
 import { keepsClosureWords } from './closure-words.ts';
 import type { Dictionary } from './dictionary.ts';

@@ -1,7 +1,7 @@
 // Finds the words of a page that an OCR engine has read, and separates their letters from their punctuation.
 //
 //   (Colloge),   →   before "("   core "Colloge"   after "),"
-import type { PageModel, Word } from '../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { scanLayer } from '../judgement/scan-layer.ts';
 
 export interface Token {

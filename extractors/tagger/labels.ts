@@ -1,5 +1,5 @@
 // What the tagger predicts. The order is that of the network's outputs, so a change needs a new model.
-import { amountKind, attendanceRole, attendanceStatus, outcome } from '../../schemas/record.ts';
+import { amountKind, attendanceRole, attendanceStatus, outcome } from '#schemas/record.ts';
 import { closedScopes, meetingFields, voteParts } from '../annotations/annotation.ts';
 import { detailRoles } from '../annotations/details.ts';
 import type { Span } from '../text/span.ts';

@@ -1,5 +1,5 @@
 // Takes the resolutions that an agenda prints out of its record, because they are drafts.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 const isOfDraft = (path: string): boolean => /^\/items\/\d{1,6}\/(?:decisions|votes)\b/u.test(path);
 

@@ -1,5 +1,5 @@
 // Reports entries of an attendance list that were not read as a person.
-import type { Issue } from '../../schemas/codes.ts';
+import type { Issue } from '#schemas/codes.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';
 import { mayBeName } from '../languages/names/name-gaps.ts';

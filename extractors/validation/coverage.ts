@@ -1,7 +1,7 @@
 // Which characters of the body belong to a fact → coverage: what was read and not understood is a number.
 
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Coverage } from '../../schemas/record.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Coverage } from '#schemas/record.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import type { Layout } from '../layout/model.ts';
 import { nonSpaceCount } from '../text/characters.ts';

@@ -1,7 +1,7 @@
 // Marks the issues that a reviewer has dismissed. The review app uses this module too.
 
-import type { Issue } from '../../schemas/codes.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Dismissal } from '../assemble/facts.ts';
 import type { Span } from '../text/span.ts';
 

@@ -1,10 +1,10 @@
 // Checks that the evidence of every fact is on its page and reads back as that fact, whichever source found it.
 
-import type { Issue } from '../../schemas/codes.ts';
-import { isConfirmed } from '../../schemas/confirmation.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Attachment, Item } from '../../schemas/item.ts';
-import type { Decision, Meeting } from '../../schemas/record.ts';
+import type { Issue } from '#schemas/codes.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Attachment, Item } from '#schemas/item.ts';
+import type { Decision, Meeting } from '#schemas/record.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';
 import { evidenceOf } from '../layout/evidence.ts';

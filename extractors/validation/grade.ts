@@ -1,7 +1,7 @@
 // Estimates the quality of a record and derives its grade. See docs/record.md.
-import type { IssueCode } from '../../schemas/codes.ts';
-import { undecidedDisputes } from '../../schemas/dispute.ts';
-import type { Grade, MinutesRecord } from '../../schemas/record.ts';
+import type { IssueCode } from '#schemas/codes.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { Grade, MinutesRecord } from '#schemas/record.ts';
 import type { Agreement } from '../assemble/agreement.ts';
 import { type CalibrationTable, calibrated, identityTable, withConfidence } from '../confidence/confidence.ts';
 import { withOcrConfidence } from '../confidence/ocr.ts';

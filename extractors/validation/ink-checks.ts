@@ -1,10 +1,10 @@
 // Warns about the decisions, votes and dates that have unread ink or covered words in or beside them.
 // It may be a "not" or a digit.
-import type { Issue } from '../../schemas/codes.ts';
-import { isConfirmed, mainFields } from '../../schemas/confirmation.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Box } from '../../schemas/pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Issue } from '#schemas/codes.ts';
+import { isConfirmed, mainFields } from '#schemas/confirmation.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Box } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';
 import { exactFields, isSupplied } from '../confidence/ocr.ts';

@@ -1,10 +1,10 @@
 // Warns about dates, times, amounts and vote counts that OCR was unsure of.
 
-import type { Issue } from '../../schemas/codes.ts';
-import { isConfirmed } from '../../schemas/confirmation.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Word } from '../../schemas/pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Issue } from '#schemas/codes.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Word } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';
 import { exactFields, hasDigit, isSupplied, ocrWordsOf } from '../confidence/ocr.ts';

@@ -1,5 +1,5 @@
 // Pages → issues: what could not be read, what cannot be believed, what is hidden.
-import type { Issue } from '../../schemas/codes.ts';
+import type { Issue } from '#schemas/codes.ts';
 import {
   type DocumentInfo,
   type HiddenReason,
@@ -7,7 +7,7 @@ import {
   omissionReason,
   type PageModel,
   type UncheckedReason,
-} from '../../schemas/pages.ts';
+} from '#schemas/pages.ts';
 import { issueOf } from '../assemble/issues.ts';
 import { readWords } from '../judgement/scan-layer.ts';
 import type { Layout } from '../layout/model.ts';

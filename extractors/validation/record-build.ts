@@ -1,6 +1,6 @@
 // The inputs of a record besides its pages, and the result of building it.
-import type { MeetingRange } from '../../schemas/edits/input.ts';
-import type { AppliedProfile, MinutesRecord } from '../../schemas/record.ts';
+import type { MeetingRange } from '#schemas/edits/input.ts';
+import type { AppliedProfile, MinutesRecord } from '#schemas/record.ts';
 
 /** The stored original; `name` is only a label. */
 export interface Original {

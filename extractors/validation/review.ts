@@ -1,7 +1,7 @@
 // Finishes the record of a corrected meeting: its closures, review status, confirmations and confidences.
 
-import { isConfirmed, mainFields } from '../../schemas/confirmation.ts';
-import type { Decision, MinutesRecord } from '../../schemas/record.ts';
+import { isConfirmed, mainFields } from '#schemas/confirmation.ts';
+import type { Decision, MinutesRecord } from '#schemas/record.ts';
 import { firstOffset } from '../annotations/spans.ts';
 import { confirmedByReview, mapFacts } from '../assemble/confirmations.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';

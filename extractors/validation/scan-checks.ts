@@ -1,7 +1,7 @@
 // Warns about scanned pages whose text is poor, and about ink that OCR did not read.
-import type { Issue } from '../../schemas/codes.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Box, PageModel } from '../../schemas/pages.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import { wordsOnPage } from '../annotations/anchor.ts';
 import { issueOf } from '../assemble/issues.ts';
 import type { Layout } from '../layout/model.ts';

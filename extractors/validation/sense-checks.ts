@@ -1,7 +1,7 @@
 // Facts → issues: what is missing, what contradicts itself.
 
-import type { Issue } from '../../schemas/codes.ts';
-import type { Item } from '../../schemas/record.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { Item } from '#schemas/record.ts';
 import { sharedLength } from '../annotations/spans.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';

@@ -1,8 +1,8 @@
 // Finds voting and deciding words that no fact explains: the places where something was probably missed.
 //
 //   The roll call vote was then taken.      ← and no vote was found nearby
-import type { Issue } from '../../schemas/codes.ts';
-import type { SectionRole } from '../../schemas/record.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { SectionRole } from '#schemas/record.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';
 import { hasDecisionLabel } from '../confidence/features.ts';

@@ -1,6 +1,6 @@
 // Finds the voters who are missing from the attendance. The review app uses this module too.
-import type { Issue } from '../../schemas/codes.ts';
-import type { Attendance, Ballot, Vote } from '../../schemas/record.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { Attendance, Ballot, Vote } from '#schemas/record.ts';
 
 /** Fewer people, such as a chair and a clerk, are no attendance list. */
 const minListed = 3;

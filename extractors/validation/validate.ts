@@ -1,9 +1,9 @@
 // Facts → the record, checked: issues, coverage, grade. It reports, it does not repair.
 
 import { createHash } from 'node:crypto';
-import type { Issue } from '../../schemas/codes.ts';
-import { cappedExtraction } from '../../schemas/contradictory-votes.ts';
-import { type Coverage, type MinutesRecord, type QualitySignals, schemaVersion } from '../../schemas/record.ts';
+import type { Issue } from '#schemas/codes.ts';
+import { cappedExtraction } from '#schemas/contradictory-votes.ts';
+import { type Coverage, type MinutesRecord, type QualitySignals, schemaVersion } from '#schemas/record.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
 import { issueOf } from '../assemble/issues.ts';
 import { type CalibrationTable, committedTable } from '../confidence/confidence.ts';

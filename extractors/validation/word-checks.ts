@@ -1,6 +1,6 @@
 // Checks that every visible word of the PDF is body text or furniture, and reports what was left out of the facts.
-import type { Issue } from '../../schemas/codes.ts';
-import type { Word } from '../../schemas/pages.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { Word } from '#schemas/pages.ts';
 import { issueOf } from '../assemble/issues.ts';
 import { readWords } from '../judgement/scan-layer.ts';
 import { pdfPageOf } from '../layout/geometry/logical-pages.ts';

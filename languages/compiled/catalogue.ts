@@ -1,5 +1,5 @@
 // The word lists for the catalogue, by language code.
-import type { CatalogueWords } from '../../extractors/languages/word-lists/catalogue-words.ts';
+import type { CatalogueWords } from '#extractors/languages/word-lists/catalogue-words.ts';
 import { loadLanguages } from '../compiler/folders.ts';
 
 const languages = await loadLanguages();

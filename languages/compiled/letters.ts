@@ -1,7 +1,7 @@
 // The letter statistics, by language code. They load separately, because `npm run letters` needs the word lists.
 import fs from 'node:fs';
 import path from 'node:path';
-import type { LetterTable } from '../../extractors/judgement/letter-model.ts';
+import type { LetterTable } from '#extractors/judgement/letter-model.ts';
 import { languageCodes, languagesFolder } from '../compiler/folders.ts';
 
 function tableOf(code: string): LetterTable {

@@ -1,5 +1,5 @@
 // The settings of all languages. Like every module in this folder, it is replaced by its values in a bundle.
-import type { LanguageSettings } from '../../extractors/languages/settings.ts';
+import type { LanguageSettings } from '#extractors/languages/settings.ts';
 import { loadLanguages } from '../compiler/folders.ts';
 
 type Settings = readonly (LanguageSettings & { readonly code: string })[];

@@ -1,9 +1,9 @@
 // Checks the YAML files of a language against their schemas, and compiles them.
 import { LineCounter, parseDocument, visit } from 'yaml';
 import * as z from 'zod';
-import { wordListSchemas } from '../../extractors/languages/language.ts';
-import { type LanguageSettings, languageSettings } from '../../extractors/languages/settings.ts';
-import { type CatalogueWords, catalogueWords } from '../../extractors/languages/word-lists/catalogue-words.ts';
+import { wordListSchemas } from '#extractors/languages/language.ts';
+import { type LanguageSettings, languageSettings } from '#extractors/languages/settings.ts';
+import { type CatalogueWords, catalogueWords } from '#extractors/languages/word-lists/catalogue-words.ts';
 
 export interface CompiledLanguage {
   readonly settings: LanguageSettings;

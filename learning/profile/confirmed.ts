@@ -1,7 +1,7 @@
 // Finds the names and roles that no example corrects. Learning those could only rename a body, or give seats to guests.
-import { samePerson } from '../../evaluation/person.ts';
-import { textKey } from '../../extractors/annotations/quotes.ts';
-import { isVisitor } from '../../extractors/annotators/profile/roles.ts';
+import { samePerson } from '#evaluation/person.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { isVisitor } from '#extractors/annotators/profile/roles.ts';
 import type { Example } from './example.ts';
 
 export function confirmedBy(examples: readonly Example[]): string[] {

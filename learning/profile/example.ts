@@ -1,24 +1,24 @@
 // An example to learn from: a gold record aligned with its document.
 
-import { type Alignment, alignGold } from '../../evaluation/alignment/align.ts';
-import { labelsOf } from '../../evaluation/alignment/labels.ts';
-import type { Compared } from '../../evaluation/findings.ts';
-import { spansIn } from '../../extractors/annotations/spans.ts';
-import { annotateFound, type Found } from '../../extractors/annotators/annotators.ts';
-import { adapterFor } from '../../extractors/annotators/profile/residual/adapt.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import type { Annotated, Draft } from '../../extractors/assemble/draft.ts';
-import { type Candidate, candidatesIn, type ScoredWindow } from '../../extractors/tagger/decode/candidates.ts';
-import type { Labels } from '../../extractors/tagger/labels.ts';
-import { rescored } from '../../extractors/tagger/rescore/rescore.ts';
-import { verdictsOf } from '../../extractors/tagger/verdicts.ts';
-import { windowsOf } from '../../extractors/tagger/windows.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import { foundFrom } from '../../pipeline/stages/resolve.ts';
-import { installedNetwork } from '../../pipeline/tagger/network.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { type Alignment, alignGold } from '#evaluation/alignment/align.ts';
+import { labelsOf } from '#evaluation/alignment/labels.ts';
+import type { Compared } from '#evaluation/findings.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { annotateFound, type Found } from '#extractors/annotators/annotators.ts';
+import { adapterFor } from '#extractors/annotators/profile/residual/adapt.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import { type Candidate, candidatesIn, type ScoredWindow } from '#extractors/tagger/decode/candidates.ts';
+import type { Labels } from '#extractors/tagger/labels.ts';
+import { rescored } from '#extractors/tagger/rescore/rescore.ts';
+import { verdictsOf } from '#extractors/tagger/verdicts.ts';
+import { windowsOf } from '#extractors/tagger/windows.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { foundFrom } from '#pipeline/stages/resolve.ts';
+import { installedNetwork } from '#pipeline/stages/tagger/network.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** All examples are held in memory. */
 export const maxExamples = 30;

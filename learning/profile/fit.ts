@@ -1,10 +1,10 @@
 // Fits the weights that one model of a profile adds to the network's scores, with a Gaussian prior around zero.
 
-import { minimize, type Precision } from '../../evaluation/minimize.ts';
-import { voteParts } from '../../extractors/annotations/annotation.ts';
-import { addGradient, residualOf, type SparseRow } from '../../extractors/annotators/profile/residual/design.ts';
-import { networkScore, type Target } from '../../extractors/annotators/profile/residual/targets.ts';
-import type { LinearModel } from '../../schemas/learning/profile.ts';
+import { minimize, type Precision } from '#evaluation/minimize.ts';
+import { voteParts } from '#extractors/annotations/annotation.ts';
+import { addGradient, residualOf, type SparseRow } from '#extractors/annotators/profile/residual/design.ts';
+import { networkScore, type Target } from '#extractors/annotators/profile/residual/targets.ts';
+import type { LinearModel } from '#schemas/learning/profile.ts';
 import type { Passage } from './passages.ts';
 
 /**

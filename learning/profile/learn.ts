@@ -1,15 +1,15 @@
 // Learns a profile, checks it by leaving examples out, and turns it off for every group of facts that it makes clearly worse.
 
-import { compareRecord } from '../../evaluation/comparison.ts';
-import { compareAmounts } from '../../evaluation/details.ts';
-import { f1, type Group, mean, overall, overallGroups, pooled, sum, type Tally } from '../../evaluation/tally.ts';
-import { annotateFound } from '../../extractors/annotators/annotators.ts';
-import { settledDisputes, settledModel } from '../../extractors/annotators/model/held-out.ts';
-import { fingerprintOf } from '../../extractors/annotators/profile/template/fingerprint.ts';
-import { templateOf } from '../../extractors/annotators/profile/template/template.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import type { Draft } from '../../extractors/assemble/draft.ts';
-import { type Profile, type ProfileGroup, profileGroup } from '../../schemas/learning/profile.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { compareAmounts } from '#evaluation/details.ts';
+import { f1, type Group, mean, overall, overallGroups, pooled, sum, type Tally } from '#evaluation/tally.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { settledDisputes, settledModel } from '#extractors/annotators/model/held-out.ts';
+import { fingerprintOf } from '#extractors/annotators/profile/template/fingerprint.ts';
+import { templateOf } from '#extractors/annotators/profile/template/template.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { type Profile, type ProfileGroup, profileGroup } from '#schemas/learning/profile.ts';
 import { type Example, factsOutside, foundIn, weighted } from './example.ts';
 import { train } from './train.ts';
 

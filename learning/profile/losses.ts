@@ -1,5 +1,5 @@
 // The losses that a profile minimises. They are those of the tagger's training.
-import { type Range, sumsOf } from '../../extractors/tagger/decode/crf.ts';
+import { type Range, sumsOf } from '#extractors/tagger/decode/crf.ts';
 
 /** Takes a row of scores for each token. Returns the negative log-likelihood, and writes its gradient to `slopes`. */
 export type Loss = (scores: Float64Array, slopes: Float64Array) => number;

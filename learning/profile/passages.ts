@@ -1,13 +1,13 @@
 // Cuts the windows of an example into the labelled passages that one model of a profile learns from.
-import { type Annotation, voteParts } from '../../extractors/annotations/annotation.ts';
-import { byStart, disjoint, hull, spansIn } from '../../extractors/annotations/spans.ts';
-import type { Design } from '../../extractors/annotators/profile/residual/design.ts';
-import type { Target } from '../../extractors/annotators/profile/residual/targets.ts';
-import type { ScoredWindow } from '../../extractors/tagger/decode/candidates.ts';
-import type { Range } from '../../extractors/tagger/decode/crf.ts';
-import { type Label, scoresPerToken } from '../../extractors/tagger/labels.ts';
-import { tokenRange } from '../../extractors/tagger/windows.ts';
-import type { Span } from '../../extractors/text/span.ts';
+import { type Annotation, voteParts } from '#extractors/annotations/annotation.ts';
+import { byStart, disjoint, hull, spansIn } from '#extractors/annotations/spans.ts';
+import type { Design } from '#extractors/annotators/profile/residual/design.ts';
+import type { Target } from '#extractors/annotators/profile/residual/targets.ts';
+import type { ScoredWindow } from '#extractors/tagger/decode/candidates.ts';
+import type { Range } from '#extractors/tagger/decode/crf.ts';
+import { type Label, scoresPerToken } from '#extractors/tagger/labels.ts';
+import { tokenRange } from '#extractors/tagger/windows.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Example } from './example.ts';
 import { type Loss, spanLoss, valueLoss } from './losses.ts';
 

@@ -1,13 +1,13 @@
 // Collects the editable lists of a profile from examples: names, and the labels and phrases that the rules do not know.
-import type { Annotation, AnnotationOf, Role } from '../../extractors/annotations/annotation.ts';
-import { textKey } from '../../extractors/annotations/quotes.ts';
-import { factSpan, headingSpan, overlap, spansIn } from '../../extractors/annotations/spans.ts';
-import { describedUnits } from '../../extractors/annotators/profile/features/unit-features.ts';
-import type { Names } from '../../extractors/annotators/profile/residual/features.ts';
-import { outcomeIn } from '../../extractors/parse/decisions/outcome.ts';
-import { sliceOf } from '../../extractors/text/span.ts';
-import { type LabelKind, labelKind, type Profile, profileLimits } from '../../schemas/learning/profile.ts';
-import { type Outcome, outcome } from '../../schemas/record.ts';
+import type { Annotation, AnnotationOf, Role } from '#extractors/annotations/annotation.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { factSpan, headingSpan, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { describedUnits } from '#extractors/annotators/profile/features/unit-features.ts';
+import type { Names } from '#extractors/annotators/profile/residual/features.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import { type LabelKind, labelKind, type Profile, profileLimits } from '#schemas/learning/profile.ts';
+import { type Outcome, outcome } from '#schemas/record.ts';
 import type { Example } from './example.ts';
 
 /** One occurrence of a phrase. */

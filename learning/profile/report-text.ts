@@ -1,5 +1,5 @@
 // Formats the results of learning as tables.
-import { f1, overallGroups } from '../../evaluation/tally.ts';
+import { f1, overallGroups } from '#evaluation/tally.ts';
 import type { LearningReport, SeriesScores } from '../series.ts';
 import type { Learned, ScorePair } from './learn.ts';
 

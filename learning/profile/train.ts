@@ -1,7 +1,7 @@
 // Trains the lists and models of a profile on examples.
-import { designOf, type FeatureIds, namesIn } from '../../extractors/annotators/profile/residual/features.ts';
-import { targets } from '../../extractors/annotators/profile/residual/targets.ts';
-import { type LinearModel, type Profile, profileVersion } from '../../schemas/learning/profile.ts';
+import { designOf, type FeatureIds, namesIn } from '#extractors/annotators/profile/residual/features.ts';
+import { targets } from '#extractors/annotators/profile/residual/targets.ts';
+import { type LinearModel, type Profile, profileVersion } from '#schemas/learning/profile.ts';
 import { confirmedBy } from './confirmed.ts';
 import { type Example, weighted } from './example.ts';
 import { fitResidual } from './fit.ts';

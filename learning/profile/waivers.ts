@@ -1,12 +1,12 @@
 // Finds the general constraints that a template's examples contradict, such as "all text under a label is one decision".
-import { alignmentThresholds } from '../../evaluation/alignment/candidates.ts';
-import { type FactAnnotation, passagesOf } from '../../extractors/annotations/annotation.ts';
-import { byStart, overlapIndex, sharedLength } from '../../extractors/annotations/spans.ts';
-import { decisionConventions, resolveDecisions } from '../../extractors/resolve/decisions/decisions.ts';
-import { headingConventions, resolveHeadings } from '../../extractors/resolve/headings/headings.ts';
-import { admitted, withRegions } from '../../extractors/resolve/regions/admission.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
+import { alignmentThresholds } from '#evaluation/alignment/candidates.ts';
+import { type FactAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
+import { byStart, overlapIndex, sharedLength } from '#extractors/annotations/spans.ts';
+import { decisionConventions, resolveDecisions } from '#extractors/resolve/decisions/decisions.ts';
+import { headingConventions, resolveHeadings } from '#extractors/resolve/headings/headings.ts';
+import { admitted, withRegions } from '#extractors/resolve/regions/admission.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import { type Example, foundIn, isOutside } from './example.ts';
 
 /** A constraint is waived if it causes so many wrong and missed facts, and this share of those labelled. */

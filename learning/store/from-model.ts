@@ -1,20 +1,21 @@
 // Chooses the minutes that a model should read for each template, and learns profiles from its answers.
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { isTransient } from '../../pipeline/faults.ts';
-import { hasCurrentProfile } from '../../pipeline/profiles/assignment.ts';
-import { checkProfile } from '../../pipeline/profiles/file.ts';
-import { profileHash } from '../../pipeline/profiles/offer.ts';
+
+import { hasCurrentProfile } from '#pipeline/stages/profiles/assignment.ts';
+import { checkProfile } from '#pipeline/stages/profiles/file.ts';
+import { profileHash } from '#pipeline/stages/profiles/offer.ts';
 import {
   currentProfiles,
   exchangeProfiles,
   listProfiles,
   readRevision,
   readStoredProfile,
-} from '../../pipeline/profiles/repository.ts';
-import type { Member } from '../../pipeline/profiles/templates.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState } from '../../pipeline/store/records/repository.ts';
-import { hasOutdatedWeights, type Profile } from '../../schemas/learning/profile.ts';
+} from '#pipeline/stages/profiles/repository.ts';
+import type { Member } from '#pipeline/stages/profiles/templates.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isTransient } from '#pipeline/system/faults.ts';
+import { hasOutdatedWeights, type Profile } from '#schemas/learning/profile.ts';
 import { gainsFromExamples, learnProfile } from '../profile/learn.ts';
 import { isAffected } from './learner.ts';
 import { templateName } from './queue.ts';

@@ -1,17 +1,17 @@
 // The read-only, CPU-bound part of teaching a store: grouping by template, learning and previewing.
 
-import { changesAccess } from '../../extractors/annotators/corrections/log.ts';
-import { templateSimilarity } from '../../extractors/annotators/profile/template/template.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { profilesFor } from '../../pipeline/profiles/assignment.ts';
-import { profileHash } from '../../pipeline/profiles/offer.ts';
-import { currentProfiles } from '../../pipeline/profiles/repository.ts';
-import { groupMembers, type Member } from '../../pipeline/profiles/templates.ts';
-import { readCorrections } from '../../pipeline/review/corrections/state.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { currentRecords } from '../../pipeline/store/records/repository.ts';
-import { type Profile, profileLimits } from '../../schemas/learning/profile.ts';
-import type { Preview, Progress, ReviewQueue } from '../../schemas/learning/teaching.ts';
+import { changesAccess } from '#extractors/annotators/corrections/log.ts';
+import { templateSimilarity } from '#extractors/annotators/profile/template/template.ts';
+import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import { profilesFor } from '#pipeline/stages/profiles/assignment.ts';
+import { profileHash } from '#pipeline/stages/profiles/offer.ts';
+import { currentProfiles } from '#pipeline/stages/profiles/repository.ts';
+import { groupMembers, type Member } from '#pipeline/stages/profiles/templates.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { currentRecords } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type Profile, profileLimits } from '#schemas/learning/profile.ts';
+import type { Preview, Progress, ReviewQueue } from '#schemas/learning/teaching.ts';
 import { maxExamples } from '../profile/example.ts';
 import { effectsIn, identityChanges, lessonsOf } from './lessons.ts';
 import { previewDocument } from './preview.ts';

@@ -1,10 +1,10 @@
 // Describes what a learned profile adds: its new names and phrases, and the facts that it changes.
 
-import { samePerson } from '../../evaluation/person.ts';
-import { isVisitor } from '../../extractors/annotators/profile/roles.ts';
-import type { FactSummary } from '../../schemas/edits/correction.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
-import type { Effect, Lesson, Preview, PreviewedDocument } from '../../schemas/learning/teaching.ts';
+import { samePerson } from '#evaluation/person.ts';
+import { isVisitor } from '#extractors/annotators/profile/roles.ts';
+import type { FactSummary } from '#schemas/edits/correction.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import type { Effect, Lesson, Preview, PreviewedDocument } from '#schemas/learning/teaching.ts';
 
 const plainLists = ['organizations', 'bodies', 'locations', 'roster', 'attachmentNames', 'notHeadings'] as const;
 

@@ -1,14 +1,15 @@
 // Shows what other profiles would change in a stored document, without storing anything.
-import { recordFacts } from '../../pipeline/edits/record-facts.ts';
-import { readMeeting } from '../../pipeline/meeting-pages.ts';
-import type { Member } from '../../pipeline/profiles/templates.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { findResult } from '../../pipeline/store/records/repository.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { FactSummary } from '../../schemas/edits/correction.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
-import type { PreviewedDocument } from '../../schemas/learning/teaching.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { readMeeting } from '#pipeline/public/meeting-pages.ts';
+import { recordFacts } from '#pipeline/stages/edits/record-facts.ts';
+import type { Member } from '#pipeline/stages/profiles/templates.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { findResult } from '#pipeline/store/records/repository.ts';
+import type { FactSummary } from '#schemas/edits/correction.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import type { PreviewedDocument } from '#schemas/learning/teaching.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export async function previewDocument(
   store: Store,

@@ -1,10 +1,10 @@
 // Ranks templates by what a review would gain, and picks the documents to review in each.
-import { fingerprintSimilarity } from '../../extractors/annotators/profile/template/fingerprint.ts';
-import { worthReviewing } from '../../extractors/annotators/profile/template/review.ts';
-import { profileHash } from '../../pipeline/profiles/offer.ts';
-import { type Member, mostFrequent, reviewSample } from '../../pipeline/profiles/templates.ts';
-import { hasOutdatedWeights, type Profile } from '../../schemas/learning/profile.ts';
-import type { QueuedDocument, QueuedTemplate } from '../../schemas/learning/teaching.ts';
+import { fingerprintSimilarity } from '#extractors/annotators/profile/template/fingerprint.ts';
+import { worthReviewing } from '#extractors/annotators/profile/template/review.ts';
+import { profileHash } from '#pipeline/stages/profiles/offer.ts';
+import { type Member, mostFrequent, reviewSample } from '#pipeline/stages/profiles/templates.ts';
+import { hasOutdatedWeights, type Profile } from '#schemas/learning/profile.ts';
+import type { QueuedDocument, QueuedTemplate } from '#schemas/learning/teaching.ts';
 
 /** Documents listed per template and list. */
 const listLength = 3;

@@ -1,8 +1,8 @@
 // Rebuilds the documents of a profile that was added or rolled back.
 import PQueue from 'p-queue';
-import { faultOf } from '../../pipeline/faults.ts';
-import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
-import type { FailedDocument } from '../../schemas/learning/teaching.ts';
+import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
+import type { FailedDocument } from '#schemas/learning/teaching.ts';
 import type { OnProgress } from './learner.ts';
 
 interface RebuildOptions {

@@ -1,12 +1,13 @@
 // Learns the weights of older profiles again, from the reviews and answers that the store holds. It calls no model.
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { isTransient } from '../../pipeline/faults.ts';
-import { checkProfile } from '../../pipeline/profiles/file.ts';
-import { profileHash } from '../../pipeline/profiles/offer.ts';
-import { replaceProfile } from '../../pipeline/profiles/repository.ts';
-import type { Member } from '../../pipeline/profiles/templates.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
+
+import { checkProfile } from '#pipeline/stages/profiles/file.ts';
+import { profileHash } from '#pipeline/stages/profiles/offer.ts';
+import { replaceProfile } from '#pipeline/stages/profiles/repository.ts';
+import type { Member } from '#pipeline/stages/profiles/templates.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isTransient } from '#pipeline/system/faults.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import { type Example, maxExamples } from '../profile/example.ts';
 import { learnProfile } from '../profile/learn.ts';
 import { isAffected } from './learner.ts';

@@ -1,25 +1,25 @@
 // Learns a profile from stored documents whose records are taken to be right.
 
 import { hash } from 'node:crypto';
-import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
-import { firstOffset, hull, overlapIndex } from '../../extractors/annotations/spans.ts';
-import { changesAccess, correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import { attemptsIn } from '../../extractors/annotators/model/apply.ts';
-import { selectProfile } from '../../extractors/annotators/profile/template/selection.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { readMeeting } from '../../pipeline/meeting-pages.ts';
-import { checkProfile } from '../../pipeline/profiles/file.ts';
-import { currentProfiles } from '../../pipeline/profiles/repository.ts';
-import { goldOf } from '../../pipeline/review/corrections/gold.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { findResult } from '../../pipeline/store/records/repository.ts';
-import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import type { Anchor } from '../../schemas/edits/anchor.ts';
-import type { DocumentInput } from '../../schemas/edits/input.ts';
-import { type Profile, profileLimits, profileVersion } from '../../schemas/learning/profile.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { resolveAnchor } from '#extractors/annotations/anchor.ts';
+import { firstOffset, hull, overlapIndex } from '#extractors/annotations/spans.ts';
+import { changesAccess, correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { attemptsIn } from '#extractors/annotators/model/apply.ts';
+import { selectProfile } from '#extractors/annotators/profile/template/selection.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { readMeeting } from '#pipeline/public/meeting-pages.ts';
+import { checkProfile } from '#pipeline/stages/profiles/file.ts';
+import { currentProfiles } from '#pipeline/stages/profiles/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { findResult } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import { type Profile, profileLimits, profileVersion } from '#schemas/learning/profile.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { type Example, exampleOf, factsOutside, maxExamples } from '../profile/example.ts';
 import { type Learned, learnProfile } from '../profile/learn.ts';
 

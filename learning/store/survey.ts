@@ -1,12 +1,12 @@
 // Finds the state of each template of a store: its examples, trials and profiles, and what a model should read next.
-import { worthReviewing } from '../../extractors/annotators/profile/template/review.ts';
-import { profileHash } from '../../pipeline/profiles/offer.ts';
-import { currentProfiles } from '../../pipeline/profiles/repository.ts';
-import { groupMembers, type Member, reviewSample } from '../../pipeline/profiles/templates.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { currentRecords } from '../../pipeline/store/records/repository.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
-import { templateLimits } from '../../schemas/learning/template.ts';
+import { worthReviewing } from '#extractors/annotators/profile/template/review.ts';
+import { profileHash } from '#pipeline/stages/profiles/offer.ts';
+import { currentProfiles } from '#pipeline/stages/profiles/repository.ts';
+import { groupMembers, type Member, reviewSample } from '#pipeline/stages/profiles/templates.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { currentRecords } from '#pipeline/store/records/repository.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import { templateLimits } from '#schemas/learning/template.ts';
 import { isAffected } from './learner.ts';
 import { coveredBy, reviewedIn } from './queue.ts';
 import { readTrials, type Trial } from './trials.ts';

@@ -1,9 +1,9 @@
 // Stores what learning from a model's answers gave, so that no run repeats it. A trial holds no text of any document.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 
 const trial = z.object({
   /** Document ids, each with the digest of the stored inputs that it had. */

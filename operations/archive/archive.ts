@@ -1,5 +1,5 @@
 // The one object beneath the command line, the server, MCP and the library. See docs/architecture.md#adding-a-task.
-import { holdSparePool } from '../../pipeline/public/pdf-writer/spare-pool.ts';
+import { holdSparePool } from '#pipeline/public/pdf-writer/spare-pool.ts';
 import { type HooksOf, type InputOf, loadTask, type ResultOf, type TaskName } from '../tasks/registry.ts';
 import { parseInput } from '../tasks/task.ts';
 import type { Resources } from './context.ts';
@@ -53,6 +53,6 @@ export async function openArchiveWithoutStore(
   options: Pick<ArchiveOptions, 'jobs' | 'onWarnings'> = {},
 ): Promise<Archive> {
   const { openLocalResources } = await import('./local.ts');
-  const { openNullStore } = await import('../../pipeline/store/objects/null.ts');
+  const { openNullStore } = await import('#pipeline/store/objects/null.ts');
   return new Archive(await openLocalResources({ ...options, store: '' }, openNullStore()));
 }

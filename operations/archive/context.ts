@@ -1,9 +1,9 @@
 // What an Archive owns, and lends to its tasks. Entry points never get it.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Update } from '../../catalogue/update.ts';
-import type { Checked, Protect } from '../../pipeline/public/protected-store.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
+import type { Update } from '#catalogue/update.ts';
+import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import type { Checked, Protect } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Warning } from '../tasks/warning.ts';
 import type { CatalogueStatus } from './catalogue-status.ts';
 

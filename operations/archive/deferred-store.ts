@@ -1,6 +1,6 @@
 // A store that is opened at its first use, because it may be out of reach or not exist yet.
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 
 export function deferredStore(address: string): Store {
   let opening: Promise<Store> | undefined;

@@ -1,6 +1,7 @@
 // The resources of a server's Archive. Its catalogue is kept up to date by an indexer process.
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Rebuilder } from '../../pipeline/workers/rebuild.ts';
+
+import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Resources } from './context.ts';
 import { type LiveCatalogue, openLiveCatalogue } from './live-catalogue.ts';
 import { openWorkers } from './workers.ts';

@@ -5,11 +5,11 @@ import {
   catalogueFileOrTemporary,
   modelCatalogueFile,
   publicCatalogueFile,
-} from '../../catalogue/location.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Protect, ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { lackingIn } from '../../pipeline/public/unanswered.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+} from '#catalogue/location.ts';
+import type { Protect, ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { lackingIn } from '#pipeline/public/unanswered.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { Catalogue } from './context.ts';
 import { openUpdater } from './local-updates.ts';
 import type { ArchiveOptions } from './options.ts';
@@ -20,7 +20,7 @@ interface LocalCatalogue extends Catalogue {
 }
 
 /** Loads SQLite, which a command such as `status` does not need. */
-const snapshots = () => import('../../catalogue/live/snapshot.ts');
+const snapshots = () => import('#catalogue/live/snapshot.ts');
 
 export function openLocalCatalogue(store: Store, options: ArchiveOptions): LocalCatalogue {
   const named = options.catalogue ?? null;
@@ -33,7 +33,7 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   let boundary: Protect | undefined;
 
   const check = async (id: string | null | undefined, isSearch = false): Promise<ProtectedStore> => {
-    const { localBoundary } = await import('../../catalogue/protection/local.ts');
+    const { localBoundary } = await import('#catalogue/protection/local.ts');
     boundary ??= localBoundary(store, { ...options, update: (file) => updater.update({ file }) });
     const result = await boundary(id);
     // Other outputs count the unanswered documents themselves, within their filters.
@@ -68,13 +68,13 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
       return options.update === 'never' ? readAnyVersion(current, use) : readCurrent(current, isPublic, use);
     },
     async forModel() {
-      const { protectForModel } = await import('../../catalogue/protection/boundary.ts');
+      const { protectForModel } = await import('#catalogue/protection/boundary.ts');
       const { checked } = protectForModel(await check(undefined));
       const own = await updater.updateForRead({ file: modelCatalogueFile(file()), public: checked });
       return { checked, file: own, read: (use) => readCurrent(own, true, use) };
     },
     async readAsShown(use) {
-      const { statusOfFile } = await import('../../catalogue/file-status.ts');
+      const { statusOfFile } = await import('#catalogue/file-status.ts');
       if ((await statusOfFile(file())) !== 'catalogue') return undefined;
       return (await (await snapshots()).readSnapshot(file(), false, use))?.result;
     },
@@ -104,7 +104,7 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
 
 /** Does not read the store. Null if the public catalogue is wanted and has yet to be built by today's rules. */
 async function existingFile(store: Store, named: string | null, isPublic: boolean): Promise<string | null> {
-  const { statusOfFile } = await import('../../catalogue/file-status.ts');
+  const { statusOfFile } = await import('#catalogue/file-status.ts');
   const file = named ?? catalogueFileOf(store, null, { update: false });
   const publicFile = publicCatalogueFile(file);
   if (isPublic) {
@@ -127,8 +127,8 @@ async function readCurrent<Result>(
 }
 
 async function readAnyVersion<Result>(file: string, use: (db: DatabaseSync) => Result): Promise<Result> {
-  const { openForReading } = await import('../../catalogue/database.ts');
-  const { catalogueFault } = await import('../../catalogue/faults.ts');
+  const { openForReading } = await import('#catalogue/database.ts');
+  const { catalogueFault } = await import('#catalogue/faults.ts');
   try {
     using db = openForReading(file);
     return use(db);

@@ -1,9 +1,9 @@
 // Updates a catalogue for an Archive that has no live one: in this process, or in another if it must stay responsive.
-import type { openRefresher } from '../../catalogue/live/indexer.ts';
-import type { Update, UpdateOptions } from '../../catalogue/update.ts';
-import { manyDocuments, prepareForManyDocuments } from '../../pipeline/config/compiler-flags.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { openRefresher } from '#catalogue/live/indexer.ts';
+import type { Update, UpdateOptions } from '#catalogue/update.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { manyDocuments, prepareForManyDocuments } from '#pipeline/system/config/compiler-flags.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { ArchiveOptions } from './options.ts';
 
 type Scope = Pick<UpdateOptions, 'file' | 'public' | 'only'>;
@@ -21,7 +21,7 @@ export async function updateWatched(
   options: UpdateOptions,
   watch: ArchiveOptions['watchUpdate'] = (update) => update(() => undefined),
 ): Promise<Update> {
-  const { updateCatalogue } = await import('../../catalogue/update.ts');
+  const { updateCatalogue } = await import('#catalogue/update.ts');
   return watch((showProgress) =>
     updateCatalogue({
       ...options,
@@ -38,7 +38,7 @@ export function openUpdater(store: Store, options: ArchiveOptions): Updater {
   let refresher: ReturnType<typeof openRefresher> | undefined;
   async function update(scope: Scope): Promise<Update | undefined> {
     if (updateWait === undefined) return updateWatched({ store, ...scope }, watchUpdate);
-    const { openRefresher } = await import('../../catalogue/live/indexer.ts');
+    const { openRefresher } = await import('#catalogue/live/indexer.ts');
     refresher ??= openRefresher(options.store);
     const { promise: tooLong, reject } = Promise.withResolvers<never>();
     using _timer = setInterval(() => {

@@ -1,8 +1,8 @@
 // The resources of an Archive in a process that has no live catalogue. Each is loaded at its first use.
 import os from 'node:os';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isUpgradeDue } from '../upgrade/due.ts';
 import type { Resources } from './context.ts';
 import { deferredStore } from './deferred-store.ts';

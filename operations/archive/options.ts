@@ -1,7 +1,7 @@
 // The options of an Archive that has no live catalogue.
-import type { Inheritance } from '../../catalogue/protection/inherit.ts';
-import type { OnReadAgain } from '../../catalogue/protection/read-again.ts';
-import type { Lacking } from '../../pipeline/public/unanswered.ts';
+import type { Inheritance } from '#catalogue/protection/inherit.ts';
+import type { OnReadAgain } from '#catalogue/protection/read-again.ts';
+import type { Lacking } from '#pipeline/public/unanswered.ts';
 import type { Warning } from '../tasks/warning.ts';
 import type { TimedUpdate } from './context.ts';
 

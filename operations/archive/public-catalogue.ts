@@ -1,9 +1,9 @@
 // Keeps the server's public catalogue in step with the documents that the boundary has checked.
 import PQueue from 'p-queue';
-import type { IndexerProgress } from '../../catalogue/live/child.ts';
-import { openRefresher } from '../../catalogue/live/indexer.ts';
-import { revisionOf } from '../../catalogue/live/snapshot.ts';
-import type { Checked, Protect } from '../../pipeline/public/protected-store.ts';
+import type { IndexerProgress } from '#catalogue/live/child.ts';
+import { openRefresher } from '#catalogue/live/indexer.ts';
+import { revisionOf } from '#catalogue/live/snapshot.ts';
+import type { Checked, Protect } from '#pipeline/public/protected-store.ts';
 
 interface PublicCatalogue {
   /** Resolves when the file may be served. */

@@ -1,5 +1,5 @@
 // The workers of an Archive. They are loaded at their first use, and report each new record to the catalogue.
-import type { Rebuilder, RebuilderOptions } from '../../pipeline/workers/rebuild.ts';
+import type { Rebuilder, RebuilderOptions } from '#pipeline/jobs/workers/rebuild.ts';
 import type { Catalogue } from './context.ts';
 
 export function openWorkers(
@@ -8,7 +8,7 @@ export function openWorkers(
 ): Rebuilder {
   let loading: Promise<Rebuilder> | undefined;
   const workers = (): Promise<Rebuilder> => {
-    loading ??= import('../../pipeline/workers/rebuild.ts').then(({ openRebuilder }) => openRebuilder(options));
+    loading ??= import('#pipeline/jobs/workers/rebuild.ts').then(({ openRebuilder }) => openRebuilder(options));
     return loading;
   };
   return {

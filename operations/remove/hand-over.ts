@@ -1,17 +1,17 @@
 // Keeps a removal from erasing what another version of the meeting needs: masks, closures, corrections and addresses.
-import { hidesText, readProtected } from '../../catalogue/protection/meeting.ts';
-import { withoutRemoved } from '../../catalogue/versions/changes.ts';
-import { rememberRemoved } from '../../catalogue/versions/removed.ts';
-import { changeVersions, existingIn, idsIn, readVersions } from '../../catalogue/versions/repository.ts';
-import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
-import { addedCorrection, unplacedMask } from '../../pipeline/edits/added-corrections.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Protect } from '../../pipeline/public/protected-store.ts';
-import { readCorrections } from '../../pipeline/review/corrections/state.ts';
-import { appendInput } from '../../pipeline/store/edits/repository.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { openRebuilder } from '../../pipeline/workers/rebuild.ts';
+import { hidesText, readProtected } from '#catalogue/protection/meeting.ts';
+import { withoutRemoved } from '#catalogue/versions/changes.ts';
+import { rememberRemoved } from '#catalogue/versions/removed.ts';
+import { changeVersions, existingIn, idsIn, readVersions } from '#catalogue/versions/repository.ts';
+import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import { openRebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import type { Protect } from '#pipeline/public/protected-store.ts';
+import { addedCorrection, unplacedMask } from '#pipeline/stages/edits/added-corrections.ts';
+import { appendInput } from '#pipeline/store/edits/repository.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { RemovalPlan } from './plan.ts';
 
 /** Each of these files has to be released by hand. For more, repairing the damage is less work. */

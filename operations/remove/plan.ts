@@ -1,19 +1,19 @@
 // Works out what removing a document erases, without changing the store.
 import * as z from 'zod';
-import { fingerprintOf } from '../../extractors/annotators/profile/template/fingerprint.ts';
-import { templateOf } from '../../extractors/annotators/profile/template/template.ts';
-import { listProfiles, type ProfileRef, readStoredProfile } from '../../pipeline/profiles/repository.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store, StoredObject } from '../../pipeline/store/objects/store.ts';
-import { newNameIn } from '../../pipeline/store/originals/new-name.ts';
-import { readStoredPath } from '../../pipeline/store/originals/stored-path.ts';
-import { nameInResult } from '../../pipeline/store/records/backlog.ts';
-import { objectsOfFile } from '../../pipeline/store/records/removal.ts';
-import { documentState, findDocument, meetingsOf } from '../../pipeline/store/records/repository.ts';
-import { baseVersion } from '../../pipeline/store/records/versions.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { fingerprintOf } from '#extractors/annotators/profile/template/fingerprint.ts';
+import { templateOf } from '#extractors/annotators/profile/template/template.ts';
+import { listProfiles, type ProfileRef, readStoredProfile } from '#pipeline/stages/profiles/repository.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store, StoredObject } from '#pipeline/store/objects/store.ts';
+import { newNameIn } from '#pipeline/store/originals/new-name.ts';
+import { readStoredPath } from '#pipeline/store/originals/stored-path.ts';
+import { nameInResult } from '#pipeline/store/records/backlog.ts';
+import { objectsOfFile } from '#pipeline/store/records/removal.ts';
+import { documentState, findDocument, meetingsOf } from '#pipeline/store/records/repository.ts';
+import { baseVersion } from '#pipeline/store/records/versions.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 

@@ -1,16 +1,16 @@
 // Removes files from the store, the catalogue and the change feed.
-import { catalogueFileOf } from '../../catalogue/location.ts';
-import { purgeCatalogue } from '../../catalogue/purge.ts';
-import { openChangeFeed } from '../../exports/changes/feed.ts';
-import { deleteSiteCaches } from '../../exports/site/documents/cache.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { removeProfile } from '../../pipeline/profiles/repository.ts';
-import type { Protect } from '../../pipeline/public/protected-store.ts';
-import { noteEdit } from '../../pipeline/store/edits/recent.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { deleteFile } from '../../pipeline/store/records/removal.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { catalogueFileOf } from '#catalogue/location.ts';
+import { purgeCatalogue } from '#catalogue/purge.ts';
+import { openChangeFeed } from '#exports/changes/feed.ts';
+import { deleteSiteCaches } from '#exports/site/documents/cache.ts';
+import type { Protect } from '#pipeline/public/protected-store.ts';
+import { removeProfile } from '#pipeline/stages/profiles/repository.ts';
+import { noteEdit } from '#pipeline/store/edits/recent.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { deleteFile } from '#pipeline/store/records/removal.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { forgetProblemsOf } from '../updates/places.ts';
 import { type HandOverOptions, handOver } from './hand-over.ts';
 import type { RemovalPlan } from './plan.ts';

@@ -1,8 +1,9 @@
 // After an import: deals with the files that have the words of a removed document.
-import { isReturnHold } from '../../pipeline/edits/added-corrections.ts';
-import type { Skipped, Source } from '../../pipeline/formats/source.ts';
-import { reportOn } from '../../pipeline/intake/local/report.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+
+import { reportOn } from '#pipeline/jobs/intake/local/report.ts';
+import type { Skipped, Source } from '#pipeline/readers/formats/source.ts';
+import { isReturnHold } from '#pipeline/stages/edits/added-corrections.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
 import type { TaskContext } from '../archive/context.ts';
 import type { CompletedRun } from '../runs/run.ts';
 
@@ -16,7 +17,7 @@ export async function eraseReturned(
 ): Promise<CompletedRun> {
   const read = run.outcomes.filter(({ status }) => status === 'read' || status === 'partly-read');
   if (read.length === 0 || (await Array.fromAsync(store.list(keys.allRemovedWords))).length === 0) return run;
-  const { findReturns } = await import('../../catalogue/versions/removed.ts');
+  const { findReturns } = await import('#catalogue/versions/removed.ts');
   await protectAll(null);
   const found = await findReturns(store, (use) => catalogue.read(false, use));
   const returns = read.flatMap((outcome) => {

@@ -1,10 +1,10 @@
 // Finds the meetings that lose their approval for publication when their files are extracted again.
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, meetingsOf, readRecord } from '../../pipeline/store/records/repository.ts';
-import { baseVersion, inputsOfVersion } from '../../pipeline/store/records/versions.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, meetingsOf, readRecord } from '#pipeline/store/records/repository.ts';
+import { baseVersion, inputsOfVersion } from '#pipeline/store/records/versions.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export interface LostApproval {
   readonly id: string;

@@ -1,12 +1,12 @@
 // Updates the catalogue and runs the check-up after an import, if that takes little time compared with the import.
 
-import type { CheckUp } from '../../catalogue/check-up/schema.ts';
-import { manyDocuments, prepareForManyDocuments } from '../../pipeline/config/compiler-flags.ts';
-import { reportOn } from '../../pipeline/intake/local/report.ts';
-import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { withSettledKind } from '../../pipeline/store/records/quality.ts';
-import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import type { CheckUp } from '#catalogue/check-up/schema.ts';
+import { reportOn } from '#pipeline/jobs/intake/local/report.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { withSettledKind } from '#pipeline/store/records/quality.ts';
+import { manyDocuments, prepareForManyDocuments } from '#pipeline/system/config/compiler-flags.ts';
 import type { TaskContext } from '../archive/context.ts';
 import type { ArchiveOptions } from '../archive/options.ts';
 import type { CompletedRun, RunReport } from './run.ts';
@@ -28,7 +28,7 @@ export async function checkUpAfterImport(
   const limit = Math.min(max, Math.max(perNew * added, isS3Address(address) ? 0 : folder));
   if (limit === 0) return null;
   try {
-    const { updatedCheckUp } = await import('../../catalogue/check-up/after-import.ts');
+    const { updatedCheckUp } = await import('#catalogue/check-up/after-import.ts');
     return await watch((show) =>
       updatedCheckUp(store, limit, (done, total) => {
         signal.throwIfAborted();
@@ -43,7 +43,7 @@ export async function checkUpAfterImport(
 
 /** Grades the files of a run by the kinds that the check-up has just settled. */
 export async function withSettledKinds({ outcomes, report }: CompletedRun, store: Store): Promise<RunReport> {
-  const { readOverruledKinds } = await import('../../catalogue/kinds/overruled.ts');
+  const { readOverruledKinds } = await import('#catalogue/kinds/overruled.ts');
   const { ofFile } = await readOverruledKinds(store);
   const settled = outcomes.map(({ summary, ...outcome }) => ({
     ...outcome,

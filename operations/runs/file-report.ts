@@ -1,16 +1,16 @@
 // Writes the CSV file of `--report`: one row per input file.
 
 import { open, writeFile } from 'node:fs/promises';
-import { byteOrderMark, csvLine } from '../../exports/csv/csv.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { gapsOf, gapsText } from '../../pipeline/formats/page-folders.ts';
-import { asImported, type Skipped, type Source, skipReasons } from '../../pipeline/formats/source.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState, meetingsOf, readFailure, readRecord } from '../../pipeline/store/records/repository.ts';
-import { type Summary, summariseFile } from '../../pipeline/store/records/summary.ts';
-import { baseVersion } from '../../pipeline/store/records/versions.ts';
-import { errnoOf } from '../../pipeline/system-errors.ts';
-import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import { byteOrderMark, csvLine } from '#exports/csv/csv.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import { gapsOf, gapsText } from '#pipeline/readers/formats/page-folders.ts';
+import { asImported, type Skipped, type Source, skipReasons } from '#pipeline/readers/formats/source.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, meetingsOf, readFailure, readRecord } from '#pipeline/store/records/repository.ts';
+import { type Summary, summariseFile } from '#pipeline/store/records/summary.ts';
+import { baseVersion } from '#pipeline/store/records/versions.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 
 export interface FileRow {
   readonly path: string;

@@ -1,10 +1,10 @@
 // Lets a language model read the documents of a store, or files that have none.
-import type { ModelPlan } from '../../assist/endpoint/settings.ts';
-import type { LocalRun } from '../../assist/runs/local.ts';
-import type { AssistReport } from '../../assist/runs/report.ts';
-import type { Scope } from '../../assist/runs/selection.ts';
-import type { TemporaryImport, TemporaryStore } from '../../assist/runs/temporary-store.ts';
-import type { RunOptions } from '../../pipeline/intake/local/run.ts';
+import type { ModelPlan } from '#assist/endpoint/settings.ts';
+import type { LocalRun } from '#assist/runs/local.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
+import type { Scope } from '#assist/runs/selection.ts';
+import type { TemporaryImport, TemporaryStore } from '#assist/runs/temporary-store.ts';
+import type { RunOptions } from '#pipeline/jobs/intake/local/run.ts';
 import type { Progress } from '../tasks/progress.ts';
 
 export interface ModelHooks extends Pick<LocalRun, 'onActivity' | 'onQuota' | 'onSilence' | 'onStep'> {
@@ -19,7 +19,7 @@ export async function runModel(
   { onEstimate, ...hooks }: ModelHooks = {},
 ): Promise<AssistReport> {
   // It loads the extractors, which an import otherwise leaves to its workers.
-  const { readLocally } = await import('../../assist/runs/local.ts');
+  const { readLocally } = await import('#assist/runs/local.ts');
   if (plan.endpoint && plan.choice.price && onEstimate) {
     const choice = { ...plan.choice, maxCost: undefined, maxTokens: undefined };
     const estimate = await readLocally(scope, { ...plan, choice, endpoint: null }, { ...run, ...hooks });
@@ -42,7 +42,7 @@ export async function readFiles(
   progress?: Progress,
 ): Promise<ModelReading> {
   const { signal, jobs } = files;
-  const { importTemporarily } = await import('../../assist/runs/temporary-store.ts');
+  const { importTemporarily } = await import('#assist/runs/temporary-store.ts');
   const temporary = await importTemporarily({ ...files, onOutcome: () => progress?.add() }).finally(progress?.end);
   try {
     const report = await runModel(null, plan, { ...temporary, jobs, signal, triesAll: true }, hooks);

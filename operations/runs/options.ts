@@ -1,12 +1,12 @@
 // The options that the tasks share which read files or let a language model read them.
 import * as z from 'zod';
-import { type ProviderId, providers } from '../../assist/endpoint/providers.ts';
-import { ocrEngines } from '../../pipeline/config/configuration.ts';
-import { ocrLanguage } from '../../pipeline/config/ocr-languages.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { offerOf, type ProfileOffer } from '../../pipeline/profiles/offer.ts';
-import { modelChoice } from '../../schemas/assist/model-choice.ts';
-import type { SourceFilters } from '../../schemas/web.ts';
+import { type ProviderId, providers } from '#assist/endpoint/providers.ts';
+import { offerOf, type ProfileOffer } from '#pipeline/stages/profiles/offer.ts';
+import { ocrEngines } from '#pipeline/system/config/configuration.ts';
+import { ocrLanguage } from '#pipeline/system/config/ocr-languages.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { modelChoice } from '#schemas/assist/model-choice.ts';
+import type { SourceFilters } from '#schemas/web.ts';
 
 const [text, flag] = [z.string().optional(), z.boolean().optional()];
 
@@ -100,7 +100,7 @@ export const webOptions = sourceFilters.extend({
 /** Undefined without profiles. Their parser is loaded only if there is one to read. */
 export async function resolveOffer(options: z.output<typeof profileOptions>): Promise<ProfileOffer | undefined> {
   const profiles = await Array.fromAsync(options.profiles, async (given, index) => {
-    const { checkProfile, readProfile } = await import('../../pipeline/profiles/file.ts');
+    const { checkProfile, readProfile } = await import('#pipeline/stages/profiles/file.ts');
     return typeof given === 'string' ? readProfile(given) : checkProfile(given, `options.profiles[${index}]`);
   });
   return offerOf(profiles, options.forceProfile);

@@ -1,9 +1,9 @@
 // Warns of profiles that an earlier version learned, and learns them again before a store is extracted anew.
-import type { ProfileOffer } from '../../pipeline/profiles/offer.ts';
-import { currentProfiles } from '../../pipeline/profiles/repository.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
-import { hasOutdatedWeights, type Profile } from '../../schemas/learning/profile.ts';
+import type { ProfileOffer } from '#pipeline/stages/profiles/offer.ts';
+import { currentProfiles } from '#pipeline/stages/profiles/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { hasOutdatedWeights, type Profile } from '#schemas/learning/profile.ts';
 import type { Warning } from '../tasks/warning.ts';
 
 const ignoredWeightsText = (name: string): string =>
@@ -37,7 +37,7 @@ export async function upgradeProfiles(
   const warnings: Warning<'profile_upgraded'>[] = [];
   // The documents of a damaged profile report it themselves.
   for (const old of stored instanceof Error ? [] : stored.profiles.filter(hasOutdatedWeights)) {
-    const { relearnProfile } = await import('../../learning/store/relearn.ts');
+    const { relearnProfile } = await import('#learning/store/relearn.ts');
     const profile = await relearnProfile(store, old, apply, signal);
     if (profile) profiles.push(profile);
     warnings.push({ code: 'profile_upgraded', message: upgradeText(old.name, profile) });

@@ -1,14 +1,14 @@
 // After an import: gives renamed files their names, lets new files take over, and reports what they have replaced.
 
-import type { EarlierVersion } from '../../catalogue/versions/lists.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Source } from '../../pipeline/formats/source.ts';
-import { compareWithEarlier, type Delivery, type Differences } from '../../pipeline/intake/earlier-deliveries.ts';
-import { reportOn } from '../../pipeline/intake/local/report.ts';
-import { hasInputs } from '../../pipeline/store/edits/repository.ts';
-import type { Outcome } from '../../pipeline/workers/outcome.ts';
-import type { Replacement, RestoredFile, SourceChanges } from '../../schemas/replacement.ts';
-import type { LostCorrection } from '../../schemas/versions.ts';
+import type { EarlierVersion } from '#catalogue/versions/lists.ts';
+import { compareWithEarlier, type Delivery, type Differences } from '#pipeline/jobs/intake/earlier-deliveries.ts';
+import { reportOn } from '#pipeline/jobs/intake/local/report.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import type { Source } from '#pipeline/readers/formats/source.ts';
+import { hasInputs } from '#pipeline/store/edits/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Replacement, RestoredFile, SourceChanges } from '#schemas/replacement.ts';
+import type { LostCorrection } from '#schemas/versions.ts';
 import type { TaskContext } from '../archive/context.ts';
 import { eraseReturned } from '../remove/returned.ts';
 import type { CompletedRun } from './run.ts';
@@ -73,7 +73,7 @@ export async function sourceChanges(
 
 /** An old copy may come from a backup, or undo a mistake. Only a person can tell which. */
 async function restoredAmong({ catalogue }: TaskContext, files: Differences['overwriting']): Promise<RestoredFile[]> {
-  const { earlierVersions } = await import('../../catalogue/versions/lists.ts');
+  const { earlierVersions } = await import('#catalogue/versions/lists.ts');
   return (await catalogue.read(false, earlierVersions)).flatMap(({ id, file, successorFile, isOrdered }) => {
     const own = files.find((each) => each.file === file && each.before === successorFile);
     return own && !isOrdered ? { id, path: own.relative } : [];
@@ -95,7 +95,7 @@ export async function replacementsBy(
   { catalogue, protectAll }: Pick<TaskContext, 'catalogue' | 'protectAll'>,
   files: readonly string[],
 ): Promise<Replacement[]> {
-  const { earlierVersions, lostItems } = await import('../../catalogue/versions/lists.ts');
+  const { earlierVersions, lostItems } = await import('#catalogue/versions/lists.ts');
   const wanted = new Set(files);
   const { versions, shortened } = await catalogue.read(false, (db) => {
     const versions = earlierVersions(db).filter(
@@ -106,7 +106,7 @@ export async function replacementsBy(
   if (versions.length === 0) return [];
   const store = await protectAll(null);
   const lost = await lostCorrectionsOf({ store, protectAll }, versions);
-  const { readProtected } = await import('../../catalogue/protection/meeting.ts');
+  const { readProtected } = await import('#catalogue/protection/meeting.ts');
   const bySuccessor = Map.groupBy(versions, ({ successor }) => successor);
   return Array.fromAsync(bySuccessor, async ([id, earlier]): Promise<Replacement> => {
     const notCarried = lost.get(id)?.map(({ document, correction }) => ({ document, correction }));
@@ -132,8 +132,8 @@ export async function lostCorrectionsOf(
     ({ successor }) => successor,
   );
   if (corrected.size === 0) return new Map();
-  const { notCarried } = await import('../../catalogue/versions/taking-over/corrections.ts');
-  const { dismissed } = await (await import('../../catalogue/versions/repository.ts')).readVersions(store);
+  const { notCarried } = await import('#catalogue/versions/taking-over/corrections.ts');
+  const { dismissed } = await (await import('#catalogue/versions/repository.ts')).readVersions(store);
   await protectAll(null).catch(unlessOurs);
   const all = await Array.fromAsync(corrected, async ([id, earlier]) => {
     const lost = await notCarried(

@@ -3,8 +3,8 @@
 import { hash, randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type * as z from 'zod';
-import { faultOf } from '../../pipeline/faults.ts';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
 import type { Log, ServiceContext } from './resources.ts';
 
 /** Resolves once the notification is in the store. It stays there until `importing` or a retry succeeds. */

@@ -1,7 +1,7 @@
 // What the services of a server share besides the resources of its Archive.
-import type { ModelSettings } from '../../assist/endpoint/settings.ts';
-import type { Intake } from '../../pipeline/intake/intake.ts';
-import type { ModelChoice } from '../../schemas/assist/model-choice.ts';
+import type { ModelSettings } from '#assist/endpoint/settings.ts';
+import type { Intake } from '#pipeline/jobs/intake/intake.ts';
+import type { ModelChoice } from '#schemas/assist/model-choice.ts';
 import type { Resources } from '../archive/context.ts';
 
 export interface ServiceOptions {

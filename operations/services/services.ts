@@ -1,7 +1,7 @@
 // The work of a server that outlasts one request. Each service keeps its state in memory, and hides the store.
 
-import type { UploadContext } from '../../pipeline/intake/upload-batch.ts';
-import { UploadBatch } from '../../pipeline/intake/upload-batch.ts';
+import type { UploadContext } from '#pipeline/jobs/intake/upload-batch.ts';
+import { UploadBatch } from '#pipeline/jobs/intake/upload-batch.ts';
 import { Builds } from './builds/builds.ts';
 import { ModelConnection } from './model/connection.ts';
 import type { KeepPending, PendingOptions } from './pending-notifications.ts';

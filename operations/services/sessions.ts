@@ -3,9 +3,9 @@
 //   cookie   <expiry>.<random>.<HMAC of both, with the hash of the server key>
 //   store    sessions/<expiry>-<SHA-256 of the cookie>, empty
 import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { ignoreReadOnly } from '../../pipeline/system-errors.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { ignoreReadOnly } from '#pipeline/system/system-errors.ts';
 
 interface HashedKey {
   readonly hash: Buffer;

@@ -1,8 +1,8 @@
 // Runs the updates of a server in a child process: when asked, and when the last one is old enough.
-import { programPath } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { forkChild } from '../../pipeline/processes/parent.ts';
-import type { UpdateStatus } from '../../schemas/updates.ts';
+import { programPath } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { forkChild } from '#pipeline/system/processes/parent.ts';
+import type { UpdateStatus } from '#schemas/updates.ts';
 import { listPlaces } from '../tasks/updates/places.ts';
 import type { Builds } from './builds/builds.ts';
 import type { PublisherMethods } from './builds/child.ts';

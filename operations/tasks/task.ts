@@ -1,8 +1,8 @@
 // The form of a task: one schema for its input, and a function that returns data. It prints nothing.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { portable } from '../../catalogue/portable.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { portable } from '#catalogue/portable.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { TaskContext } from '../archive/context.ts';
 
 /** What a caller gives besides data: a signal, and the task's optional callbacks, such as one for progress. */

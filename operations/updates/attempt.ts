@@ -1,8 +1,9 @@
 // Turns a finished import into the result of one of its sources.
-import { errorTable } from '../../pipeline/errors.ts';
-import type { Fault } from '../../pipeline/faults.ts';
-import { isUnreadWordFile, type Skipped, type Source, withParents } from '../../pipeline/formats/source.ts';
-import type { Place } from '../../schemas/updates.ts';
+
+import { isUnreadWordFile, type Skipped, type Source, withParents } from '#pipeline/readers/formats/source.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import type { Fault } from '#pipeline/system/faults.ts';
+import type { Place } from '#schemas/updates.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import type { Attempt } from './results.ts';
 

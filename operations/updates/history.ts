@@ -2,8 +2,8 @@
 //
 //   updates/history/<revision>.json
 import * as z from 'zod';
-import { readRevision, revise } from '../../pipeline/store/objects/revisions.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { readRevision, revise } from '#pipeline/store/objects/revisions.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 
 const prefix = 'updates/history/';
 const maxKept = 20;

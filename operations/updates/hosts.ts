@@ -1,6 +1,6 @@
 // Goes through the sources of several hosts at once, and shows their progress as one.
 import PQueue from 'p-queue';
-import { isSource, type Place } from '../../schemas/updates.ts';
+import { isSource, type Place } from '#schemas/updates.ts';
 import type { RunHooks } from '../runs/run.ts';
 import { isFrom } from './sources.ts';
 

@@ -1,13 +1,13 @@
 // Digests of all that an output is made from, which tell whether it has to be made again.
 
-import { readEdits } from '../../catalogue/links/edits/repository.ts';
-import { publishedSearches } from '../../catalogue/news/published.ts';
-import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
-import { choicesIn, readVersions } from '../../catalogue/versions/repository.ts';
-import type { ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { readAnswers } from '../../pipeline/store/edits/publication-answers.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { currentRecords } from '../../pipeline/store/records/repository.ts';
+import { readEdits } from '#catalogue/links/edits/repository.ts';
+import { publishedSearches } from '#catalogue/news/published.ts';
+import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
+import { choicesIn, readVersions } from '#catalogue/versions/repository.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { readAnswers } from '#pipeline/store/edits/publication-answers.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { currentRecords } from '#pipeline/store/records/repository.ts';
 import { digestOf } from './places.ts';
 
 /** The check lists each document with its record, its answer and its links, which decide its public document. */

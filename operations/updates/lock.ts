@@ -3,12 +3,12 @@
 //   updates/lease/<revision>.json
 import os from 'node:os';
 import * as z from 'zod';
-import { catalogueFileOrTemporary } from '../../catalogue/location.ts';
-import { lockFolder } from '../../exports/site/folder/lock.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { revise } from '../../pipeline/store/objects/revisions.ts';
-import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { catalogueFileOrTemporary } from '#catalogue/location.ts';
+import { lockFolder } from '#exports/site/folder/lock.ts';
+import { revise } from '#pipeline/store/objects/revisions.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 const lease = z.object({ holder: z.string(), until: z.number() });
 

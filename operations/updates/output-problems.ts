@@ -1,10 +1,10 @@
 // Tells what a website or an index lacks or risks after an update has written it.
-import type { PushSummary } from '../../exports/push/push.ts';
-import type { PublishReport } from '../../exports/site/options.ts';
-import { editedText } from '../../exports/site/report.ts';
-import type { Checked } from '../../pipeline/public/protected-store.ts';
-import { lackingText } from '../../pipeline/public/unanswered.ts';
-import type { Problem } from '../../schemas/updates.ts';
+import type { PushSummary } from '#exports/push/push.ts';
+import type { PublishReport } from '#exports/site/options.ts';
+import { editedText } from '#exports/site/report.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
+import { lackingText } from '#pipeline/public/unanswered.ts';
+import type { Problem } from '#schemas/updates.ts';
 
 const undecided = (document: string, path = document.slice(0, 12)): Problem => ({
   code: 'undecided',

@@ -1,6 +1,6 @@
 // Writes the outputs of one update again and again, so that a slow source holds back no other.
 import PQueue from 'p-queue';
-import type { PlaceResult } from '../../schemas/updates.ts';
+import type { PlaceResult } from '#schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
 import type { Call } from '../tasks/task.ts';
 import { type PlaceHooks, updateEachOutput } from './outputs.ts';

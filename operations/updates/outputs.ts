@@ -1,13 +1,13 @@
 // Publishes and pushes to the remembered outputs whose inputs have changed.
 import fs from 'node:fs';
 import path from 'node:path';
-import { hasSiteState } from '../../exports/site/folder/site-folder.ts';
-import { siteVersion } from '../../exports/site/version.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import type { Checked, ProtectedStore } from '../../pipeline/public/protected-store.ts';
-import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
-import { temporaryPrefix } from '../../pipeline/temporary-folders.ts';
-import { isSource, type Place, type PlaceResult } from '../../schemas/updates.ts';
+import { hasSiteState } from '#exports/site/folder/site-folder.ts';
+import { siteVersion } from '#exports/site/version.ts';
+import type { Checked, ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
+import { isSource, type Place, type PlaceResult } from '#schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
 import { type Call, parseInput } from '../tasks/task.ts';
 import { internalInputs, publicInputs } from './inputs.ts';

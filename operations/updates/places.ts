@@ -4,13 +4,13 @@
 import { hash } from 'node:crypto';
 import os from 'node:os';
 import path from 'node:path';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { realPath } from '../../pipeline/local-paths.ts';
-import { readRevision, revise } from '../../pipeline/store/objects/revisions.ts';
-import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { isReadOnly } from '../../pipeline/system-errors.ts';
-import { type Place, storedPlace } from '../../schemas/updates.ts';
+import { readRevision, revise } from '#pipeline/store/objects/revisions.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { realPath } from '#pipeline/system/local-paths.ts';
+import { isReadOnly } from '#pipeline/system/system-errors.ts';
+import { type Place, storedPlace } from '#schemas/updates.ts';
 
 const folder = 'updates/places/';
 const prefixOf = (id: string): string => `${folder}${id}/`;

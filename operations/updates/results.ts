@@ -1,8 +1,9 @@
 // Stores the last result of a source or an output, and tells its new problems from those that were reported before.
-import { errorTable } from '../../pipeline/errors.ts';
-import { faultOf } from '../../pipeline/faults.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Place, PlaceResult, Problem, StoredProblem } from '../../schemas/updates.ts';
+
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
+import type { Place, PlaceResult, Problem, StoredProblem } from '#schemas/updates.ts';
 import { changePlace, digestOf } from './places.ts';
 
 export interface Attempt extends Pick<PlaceResult, 'state' | 'count' | 'replaced'> {

@@ -1,5 +1,5 @@
 // Tells whether a source has gone without a meeting for much longer than it usually does.
-import type { Place } from '../../schemas/updates.ts';
+import type { Place } from '#schemas/updates.ts';
 
 const day = 86_400_000;
 const year = 366 * day;

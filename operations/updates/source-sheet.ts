@@ -1,9 +1,9 @@
 // Reads a sheet of sources: a row for each, with its address, organisation, answer and first year.
-import { findHeader, readTables } from '../../pipeline/edits/metadata/table.ts';
-import { cleanText } from '../../pipeline/edits/metadata/values.ts';
-import { headerKey, keyOf, keysOf, roleOf } from '../../pipeline/edits/metadata/vocabulary.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { type PublicationAnswer, publicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import { findHeader, readTables } from '#pipeline/stages/edits/metadata/table.ts';
+import { cleanText } from '#pipeline/stages/edits/metadata/values.ts';
+import { headerKey, keyOf, keysOf, roleOf } from '#pipeline/stages/edits/metadata/vocabulary.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type PublicationAnswer, publicationAnswer } from '#schemas/edits/publication-answer.ts';
 
 const headers = {
   place: keysOf('address, web address, adresse, source, kilde, place'),

@@ -1,11 +1,11 @@
 // Decides which paths of an import are sources, and which of its options a store keeps with them.
 import { statSync } from 'node:fs';
 import path from 'node:path';
-import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { runEvents } from '../../pipeline/store/records/run-log.ts';
-import type { Place } from '../../schemas/updates.ts';
-import { isWebAddress, parseAddress, withoutSecrets } from '../../sources/web/address.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { runEvents } from '#pipeline/store/records/run-log.ts';
+import type { Place } from '#schemas/updates.ts';
+import { isWebAddress, parseAddress, withoutSecrets } from '#sources/web/address.ts';
 import { modelOptions } from '../runs/options.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import type { NewPlace } from './places.ts';

@@ -2,7 +2,7 @@
 import { open, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Source } from '../../pipeline/formats/source.ts';
+import type { Source } from '#pipeline/readers/formats/source.ts';
 import { digestOf } from './places.ts';
 
 /** Milliseconds without a write after which a file counts as complete: any file, and a PDF that lacks its end. */

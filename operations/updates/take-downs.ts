@@ -1,12 +1,13 @@
 // Withdraws from public output what its publisher has taken down, and ends that when the file returns.
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { endTakeDown, readTakeDowns, takeDown } from '../../pipeline/store/edits/take-downs.ts';
-import type { GoneFile } from '../../schemas/replacement.ts';
-import type { Place } from '../../schemas/updates.ts';
-import type { FailedDownload } from '../../schemas/web.ts';
-import { keyOf } from '../../sources/earlier-downloads.ts';
-import type { Held, Holdings } from '../../sources/holdings.ts';
-import { DownloadError, failureAt } from '../../sources/web/failures.ts';
+
+import { endTakeDown, readTakeDowns, takeDown } from '#pipeline/store/edits/take-downs.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { GoneFile } from '#schemas/replacement.ts';
+import type { Place } from '#schemas/updates.ts';
+import type { FailedDownload } from '#schemas/web.ts';
+import { keyOf } from '#sources/earlier-downloads.ts';
+import type { Held, Holdings } from '#sources/holdings.ts';
+import { DownloadError, failureAt } from '#sources/web/failures.ts';
 import type { TaskContext } from '../archive/context.ts';
 import { isPaused, readPlaces } from './places.ts';
 

@@ -1,17 +1,16 @@
 // Follows an import: remembers its sources with their result, and for an update leaves out what has not changed.
 import { statSync } from 'node:fs';
-import { isUnreadWordFile, type Source } from '../../pipeline/formats/source.ts';
-import type { Listing, ListingOptions } from '../../pipeline/intake/files/listing.ts';
-import type { IntakeContext } from '../../pipeline/intake/register.ts';
-import { RemovedBefore, wasRemoved } from '../../pipeline/intake/returned.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { isS3Address } from '../../pipeline/store/objects/s3/address.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Outcome } from '../../pipeline/workers/outcome.ts';
-import type { WorkerPool } from '../../pipeline/workers/pool.ts';
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
-import type { Place, PlaceResult } from '../../schemas/updates.ts';
-import type { FileListing } from '../../sources/files/listing.ts';
+import type { Listing, ListingOptions } from '#pipeline/jobs/intake/files/listing.ts';
+import type { IntakeContext } from '#pipeline/jobs/intake/register.ts';
+import { RemovedBefore, wasRemoved } from '#pipeline/jobs/intake/returned.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import type { WorkerPool } from '#pipeline/jobs/workers/pool.ts';
+import { isUnreadWordFile, type Source } from '#pipeline/readers/formats/source.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
+import type { Place, PlaceResult } from '#schemas/updates.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import { attemptOf } from './attempt.ts';
 import { digestOf, rememberPlace, requireNoSiteAt } from './places.ts';
@@ -53,7 +52,7 @@ export class SourceTracker implements AsyncDisposable {
   }
 
   /** Adds the objects of the buckets to the local files, and gives those to import. */
-  async select(local: FileListing): Promise<Listing> {
+  async select(local: readonly Listing[]): Promise<Listing> {
     const { paths, metadata, pathPattern } = this.#options;
     const salt = metadata && statSync(metadata).mtimeMs;
     const known = new Set(this.#repeated?.stamps);
@@ -63,26 +62,28 @@ export class SourceTracker implements AsyncDisposable {
       return !known.has(stamp);
     };
     const changed = new Map<Source, Stamp>();
-    for (const { file: source } of local.entries) {
+    const files = local.flatMap((each) => each.sources);
+    for (const source of files) {
       const stamp = await stampOf(source, salt);
       if (isChanged(source.path, stamp.digest)) changed.set(source, stamp);
     }
     if (this.#repeated) this.#copying = await stillCopying(changed, salt);
     // A finding aid is matched with all files at once, since a row may fit several.
     const takesAll = changed.size > 0 && (metadata ?? pathPattern);
-    const entries = local.entries.filter(({ file }) => (takesAll || changed.has(file)) && !this.#copying.has(file));
-    const listings: FileListing[] = [{ ...local, entries }];
+    const wanted = files.filter((file) => (takesAll || changed.has(file)) && !this.#copying.has(file));
+    const listings: Listing[] = [{ sources: wanted, skipped: local.flatMap((each) => each.skipped) }];
     for (const address of paths.filter(isS3Address)) {
       await requireNoSiteAt(this.#store, address);
-      const { listBucket } = await import('../../sources/files/bucket.ts');
+      const { listBucket } = await import('#pipeline/jobs/intake/files/bucket-listing.ts');
       const wants = (file: string, version: unknown): boolean => isChanged(file, digestOf(file, version, salt));
       listings.push(await listBucket(address, this.#store.place, { ...this.#options, wants }, this.#temporary));
     }
-    const sources = listings.flatMap((each) => each.entries.map(({ file }) => file));
+    const sources = listings.flatMap((each) => each.sources);
     const skipped = listings.flatMap((each) => each.skipped);
     const { kind, last, pending = [] } = this.#repeated ?? {};
     const mayBeOver = last?.problems.some(({ code, stamp }) => !stamp && code !== 'gone');
-    const hasProblem = mayBeOver || listings.some(({ isComplete }) => !isComplete) || skipped.some(isUnreadWordFile);
+    const hasProblem =
+      mayBeOver || skipped.some((each) => each.reason === 'cannot be opened' || isUnreadWordFile(each));
     const isSame = this.unchanged.length === this.#stamps.size && new Set(this.#stamps.values()).size === known.size;
     this.isIdle = last !== undefined && kind !== 'address' && isSame && !hasProblem && pending.length === 0;
     return { sources, skipped };

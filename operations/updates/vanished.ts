@@ -1,5 +1,5 @@
 // Lists the files that the last updates have missed at their sources.
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { readPlaces } from './places.ts';
 
 export interface VanishedFile {

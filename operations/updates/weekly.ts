@@ -1,6 +1,6 @@
 // Decides how much an update asks of an agenda system: everything once a week, and otherwise what may have changed.
-import type { Place } from '../../schemas/updates.ts';
-import type { WebOptions } from '../../sources/delivery.ts';
+import type { Place } from '#schemas/updates.ts';
+import type { WebOptions } from '#sources/delivery.ts';
 import { digestOf } from './places.ts';
 
 const dayMilliseconds = 24 * 3_600_000;

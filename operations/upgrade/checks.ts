@@ -1,7 +1,8 @@
 // What a user must check after an upgrade, and how a store shows that it is needed. Stores keep the names of the rows.
-import { type extensions, hasExtension } from '../../pipeline/formats/file-kind.ts';
-import { markedPlaces } from '../../pipeline/public/markers.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+
+import { markedPlaces } from '#pipeline/public/markers.ts';
+import { type extensions, hasExtension } from '#pipeline/readers/formats/file-kind.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export interface Surveyed extends MinutesRecord {
   /** Its file was removed and imported again. */

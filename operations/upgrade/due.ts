@@ -1,10 +1,11 @@
 // Tells whether a store waits for `minutebook upgrade`. Every command asks, so it reads only the start of the oldest log.
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { isOutdated } from '../../pipeline/store/records/versions.ts';
+
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { isOutdated } from '#pipeline/store/records/versions.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export const dueText = 'An earlier version wrote this store. Run `minutebook upgrade` before you correct or publish.';
 

@@ -1,16 +1,16 @@
 // Finds the checks that a store's documents call for, and keeps them in the store.
 import * as z from 'zod';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import { standingOf } from '../../pipeline/public/standing.ts';
-import { readAnswers } from '../../pipeline/store/edits/publication-answers.ts';
-import { parseStored } from '../../pipeline/store/objects/json.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { listDocuments, readRecord } from '../../pipeline/store/records/repository.ts';
-import { baseVersion, isNewer, isOutdated } from '../../pipeline/store/records/versions.ts';
-import { orCorruption } from '../../pipeline/system-errors.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { standingOf } from '#pipeline/public/standing.ts';
+import { readAnswers } from '#pipeline/store/edits/publication-answers.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { listDocuments, readRecord } from '#pipeline/store/records/repository.ts';
+import { baseVersion, isNewer, isOutdated } from '#pipeline/store/records/versions.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { readPlaces } from '../updates/places.ts';
 import { checks, type Surveyed } from './checks.ts';
 

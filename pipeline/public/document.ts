@@ -1,12 +1,12 @@
 // The public document: all that the public gets of a record. The preview, the website, its PDF and the feeds take
 // their text from here. After a change, raise `publicRules` in catalogue/version.ts.
 import { hash } from 'node:crypto';
-import type { Layout } from '../../extractors/layout/model.ts';
-import { closedRemarks, type Remark } from '../../extractors/privacy/publication/closed-remarks.ts';
-import { type OpenLines, openLinesOf } from '../../extractors/privacy/publication/open-lines.ts';
-import { linesOutsideItems } from '../../extractors/privacy/publication/outside-lines.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { closedRemarks, type Remark } from '#extractors/privacy/publication/closed-remarks.ts';
+import { type OpenLines, openLinesOf } from '#extractors/privacy/publication/open-lines.ts';
+import { linesOutsideItems } from '#extractors/privacy/publication/outside-lines.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { restrictionsOf } from './restrictions.ts';
 import type { PublicView } from './view.ts';
 

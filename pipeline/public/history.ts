@@ -1,12 +1,12 @@
 // Finds the records that may lack something that a person has hidden, according to the history of their file.
-import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import { metadataIn, suppliedBy } from '../../extractors/annotators/metadata/state.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
-import { readInputs } from '../store/edits/repository.ts';
-import type { Store } from '../store/objects/store.ts';
-import { documentState } from '../store/records/repository.ts';
-import { baseVersion } from '../store/records/versions.ts';
-import { orCorruption } from '../system-errors.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { metadataIn, suppliedBy } from '#extractors/annotators/metadata/state.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
+import { baseVersion } from '#pipeline/store/records/versions.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** Every meeting of a volume asks about the same long history, so a sound one is trusted for this many milliseconds. */
 const volumeMilliseconds = 1_000;

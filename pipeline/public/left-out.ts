@@ -1,5 +1,5 @@
 // Counts what a public output leaves out, for its report.
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 
 /** What the public does not get of one document. */
 export interface Omission {

@@ -1,5 +1,5 @@
 // Tells the words under a marker, which wait for a decision, from a person's masks. The review app uses this module too.
-import type { MinutesRecord, Review } from '../../schemas/record.ts';
+import type { MinutesRecord, Review } from '#schemas/record.ts';
 
 type Reviewed = Pick<MinutesRecord, 'review'>;
 

@@ -1,12 +1,12 @@
 // Applies a reviewer's masks to a record: to its texts, and to the values that were derived from them.
 
-import { hull, sharedLength } from '../../extractors/annotations/spans.ts';
-import { blackOut } from '../../extractors/privacy/masks/black-out.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import { type Confirmable, isConfirmed } from '../../schemas/confirmation.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Amount, Attachment, Decision, Item, Meeting, MinutesRecord, Vote } from '../../schemas/record.ts';
-import { maskedName } from '../../schemas/redacted-text.ts';
+import { hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { blackOut } from '#extractors/privacy/masks/black-out.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { type Confirmable, isConfirmed } from '#schemas/confirmation.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Amount, Attachment, Decision, Item, Meeting, MinutesRecord, Vote } from '#schemas/record.ts';
+import { maskedName } from '#schemas/redacted-text.ts';
 import { fieldPolicies } from './fields.ts';
 import { MaskedWords, type Origin } from './masked-words.ts';
 

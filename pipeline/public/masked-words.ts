@@ -1,11 +1,11 @@
 // Traces the words of a value back to the canonical text, to tell a masked occurrence from the same word elsewhere.
-import { type Token, textKey, tokenize } from '../../extractors/annotations/quotes.ts';
-import { spansIn } from '../../extractors/annotations/spans.ts';
-import { matchesIn, searchable } from '../../extractors/privacy/masks/matches.ts';
-import { merged } from '../../extractors/privacy/masks/occurrences.ts';
-import { contracted, nameWordsIn } from '../../extractors/privacy/masks/spellings.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { type Token, textKey, tokenize } from '#extractors/annotations/quotes.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { matchesIn, searchable } from '#extractors/privacy/masks/matches.ts';
+import { merged } from '#extractors/privacy/masks/occurrences.ts';
+import { contracted, nameWordsIn } from '#extractors/privacy/masks/spellings.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** Where a value was read. */
 export interface Origin {

@@ -1,8 +1,8 @@
 // Masks identity numbers, and the names of withheld items and attachments, in the texts of a record.
-import { namePatterns } from '../../extractors/privacy/closures/closed-names.ts';
-import { labelledNumbersIn } from '../../extractors/privacy/personal-numbers/labelled-numbers.ts';
-import { personalNumbersIn } from '../../extractors/privacy/personal-numbers/personal-number-forms.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { namePatterns } from '#extractors/privacy/closures/closed-names.ts';
+import { labelledNumbersIn } from '#extractors/privacy/personal-numbers/labelled-numbers.ts';
+import { personalNumbersIn } from '#extractors/privacy/personal-numbers/personal-number-forms.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 
 /** Numbers that are labelled in `otherTexts` are masked too. */
 export function maskerFor(

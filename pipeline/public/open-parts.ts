@@ -1,11 +1,11 @@
 // Removes the closed items of a record, and every fact that was read from closed text.
-import { recordFacts } from '../../extractors/assemble/record-facts.ts';
-import { borrowedTitleRule } from '../../extractors/assemble/titles.ts';
-import { overlaps } from '../../extractors/text/span.ts';
-import type { Issue } from '../../schemas/codes.ts';
-import { undecidedDisputes } from '../../schemas/dispute.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { Amount, Attachment, Decision, Item, Meeting, MinutesRecord } from '../../schemas/record.ts';
+import { recordFacts } from '#extractors/assemble/record-facts.ts';
+import { borrowedTitleRule } from '#extractors/assemble/titles.ts';
+import { overlaps } from '#extractors/text/span.ts';
+import type { Issue } from '#schemas/codes.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Amount, Attachment, Decision, Item, Meeting, MinutesRecord } from '#schemas/record.ts';
 
 type IsClosed = (evidence: Evidence) => boolean;
 

@@ -1,12 +1,13 @@
 // Finds the records of earlier releases that show text which their original hides, or marks as confidential.
-import type { MinutesRecord } from '../../schemas/record.ts';
-import { MinutebookError } from '../errors.ts';
-import { revisionWithholdsMore } from '../formats/revised-pdf.ts';
-import { missedRedactions } from '../formats/transcriptions/missed-redactions.ts';
-import { entriesOf, isTranscription } from '../formats/transcriptions/repository.ts';
-import { readInputs } from '../store/edits/repository.ts';
-import type { Store } from '../store/objects/store.ts';
-import { isNewer } from '../store/records/versions.ts';
+
+import { revisionWithholdsMore } from '#pipeline/readers/formats/revised-pdf.ts';
+import { missedRedactions } from '#pipeline/readers/formats/transcriptions/missed-redactions.ts';
+import { entriesOf, isTranscription } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { isNewer } from '#pipeline/store/records/versions.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** The first releases that typeset texts, and that check what texts and transcriptions hide. */
 const releases = { typeset: '0.6.0', checked: '0.8.0' };

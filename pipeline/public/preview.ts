@@ -1,12 +1,12 @@
 // Lists every word of a public document for a person to read. It decides nothing about what is public.
-import { hull, overlapIndex } from '../../extractors/annotations/spans.ts';
-import { linesIn } from '../../extractors/layout/evidence.ts';
-import { pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
-import type { Layout, Line } from '../../extractors/layout/model.ts';
-import { lineSpan } from '../../extractors/privacy/publication/open-lines.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import { wordsIn } from '../../extractors/text/word-changes.ts';
-import type { PublicParagraph, PublicPreview } from '../../schemas/public-preview.ts';
+import { hull, overlapIndex } from '#extractors/annotations/spans.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import type { Layout, Line } from '#extractors/layout/model.ts';
+import { lineSpan } from '#extractors/privacy/publication/open-lines.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { wordsIn } from '#extractors/text/word-changes.ts';
+import type { PublicParagraph, PublicPreview } from '#schemas/public-preview.ts';
 import type { PublicDocument } from './document.ts';
 import { textsIn } from './fields.ts';
 import { runsOf } from './pdf/windows.ts';

@@ -1,7 +1,8 @@
 // The types that all public output and all requests to a model require. Only catalogue/protection/boundary.ts makes them.
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
-import type { DocumentKind } from '../../schemas/record.ts';
-import type { Store } from '../store/objects/store.ts';
+
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 
 /**
  * Why a document is withheld for the present: until a repair, or until a record has been made again. One that is

@@ -1,9 +1,9 @@
 // Decides what of a record is not public. The public view, the public PDF and the text sent to a model all follow it.
-import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
-import type { Reason } from '../../extractors/privacy/closures/withheld.ts';
-import { blackOut } from '../../extractors/privacy/masks/black-out.ts';
-import { type ClosedParts, closedPartsOf } from '../../extractors/privacy/publication/closed-parts.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import type { Reason } from '#extractors/privacy/closures/withheld.ts';
+import { blackOut } from '#extractors/privacy/masks/black-out.ts';
+import { type ClosedParts, closedPartsOf } from '#extractors/privacy/publication/closed-parts.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { hasOwnMasks } from './markers.ts';
 import { maskerFor } from './masking.ts';
 import { reasonToWithhold } from './withheld.ts';

@@ -1,11 +1,11 @@
 // Leaves file names and web addresses out of a public view where they may give hidden text away.
 
-import { correctionLog } from '../../extractors/annotators/corrections/log.ts';
-import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
-import { maskedName } from '../../schemas/redacted-text.ts';
-import { wordingCorrections } from '../edits/correction-origins.ts';
-import { readInputs } from '../store/edits/repository.ts';
-import type { Store } from '../store/objects/store.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { wordingCorrections } from '#pipeline/stages/edits/correction-origins.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Attachment, MinutesRecord } from '#schemas/record.ts';
+import { maskedName } from '#schemas/redacted-text.ts';
 
 /**
  * For a cleared view, because a clearance covers only the pages. They may abbreviate a masked name beyond recognition,

@@ -1,5 +1,5 @@
 // Decides whether the public gets a document, and why. Every screen and output asks `standingOf`, also the review app.
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { Hold } from './protected-store.ts';
 
 /** By reason. The website has what is `public`. An approval helps a document that is `waiting`, but none that is `withheld`. */

@@ -1,13 +1,13 @@
 // Maps the layout of a meeting to its displayed pages. Hidden text is in no line, so it is left out.
 
 import { hash } from 'node:crypto';
-import { displayedBox, pdfPageOf } from '../../extractors/layout/geometry/logical-pages.ts';
-import { quarterTurn, turnedBox } from '../../extractors/layout/geometry/rotation.ts';
-import type { Layout, Line } from '../../extractors/layout/model.ts';
-import type { MeetingRange, Position } from '../../schemas/edits/input.ts';
-import type { Box } from '../../schemas/pages.ts';
-import type { IndexedPage, LayerWord, PageIndex, PageWords } from '../../schemas/text-layer.ts';
-import { transcribedWords, writtenWords } from '../formats/transcriptions/line-words.ts';
+import { displayedBox, pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import { quarterTurn, turnedBox } from '#extractors/layout/geometry/rotation.ts';
+import type { Layout, Line } from '#extractors/layout/model.ts';
+import { transcribedWords, writtenWords } from '#pipeline/readers/formats/transcriptions/line-words.ts';
+import type { MeetingRange, Position } from '#schemas/edits/input.ts';
+import type { Box } from '#schemas/pages.ts';
+import type { IndexedPage, LayerWord, PageIndex, PageWords } from '#schemas/text-layer.ts';
 
 export interface TextLayer {
   readonly index: PageIndex;

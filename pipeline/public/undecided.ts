@@ -1,8 +1,8 @@
 // Lists the doubtful matches of masks that matter for publication. The review app uses this module too.
-import { closedTextTest } from '../../extractors/privacy/closures/closed-text.ts';
-import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import type { DoubtfulMatch } from '../../schemas/edits/masks.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { closedTextTest } from '#extractors/privacy/closures/closed-text.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import type { DoubtfulMatch } from '#schemas/edits/masks.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** Without those in closed text. */
 export function undecidedMatches(record: MinutesRecord): DoubtfulMatch[] {

@@ -1,7 +1,7 @@
 // Keeps the ballots of a vote that contradicts itself, and what follows from them, out of the public view.
-import { overlaps } from '../../extractors/text/span.ts';
-import { cappedExtraction, contradictoryVotes } from '../../schemas/contradictory-votes.ts';
-import type { Decision, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { overlaps } from '#extractors/text/span.ts';
+import { cappedExtraction, contradictoryVotes } from '#schemas/contradictory-votes.ts';
+import type { Decision, MinutesRecord, Vote } from '#schemas/record.ts';
 
 export function withoutUnreviewedBallots(record: MinutesRecord): MinutesRecord {
   const hidden = contradictoryVotes(record);

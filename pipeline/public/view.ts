@@ -1,13 +1,13 @@
 // The public view of a record, shared by exports, search and the HTTP API. See docs/publishing.md#the-public-view.
 // After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
 
-import { closuresOf } from '../../extractors/privacy/closures/closures.ts';
-import { pagesOf, uncheckedPages } from '../../extractors/privacy/closures/unchecked.ts';
-import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
-import { readAnswer } from '../store/edits/publication-answers.ts';
-import type { Store } from '../store/objects/store.ts';
-import { documentState, readRecord, readText } from '../store/records/repository.ts';
-import { orCorruption } from '../system-errors.ts';
+import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import { pagesOf, uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, readRecord, readText } from '#pipeline/store/records/repository.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { Attachment, MinutesRecord } from '#schemas/record.ts';
 import { isCleared } from './clearance.ts';
 import { allowedFields } from './fields.ts';
 import { historyFault } from './history.ts';

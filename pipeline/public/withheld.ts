@@ -1,9 +1,9 @@
 // Describes a withheld part of a record, and decides whether all of it is withheld. The review app uses this module too.
-import { isClosedDocument } from '../../extractors/privacy/closures/closed-text.ts';
-import { isUncheckedDocument } from '../../extractors/privacy/closures/unchecked.ts';
-import { type Reason, withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import type { Closure } from '../../schemas/closure.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { isClosedDocument } from '#extractors/privacy/closures/closed-text.ts';
+import { isUncheckedDocument } from '#extractors/privacy/closures/unchecked.ts';
+import { type Reason, withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** Holds no text from the document, so the list can be published. */
 export interface Withheld {

@@ -1,19 +1,19 @@
 // Takes the closures that come from wording out of a record whose file is already public. What a person hid stays.
 // The result serves only to make the public view; the stored record still says what the minutes print.
 import { hash } from 'node:crypto';
-import { overlap } from '../../extractors/annotations/spans.ts';
-import { locate } from '../../extractors/annotators/corrections/locate.ts';
-import { correctionLog, type LoggedCorrection } from '../../extractors/annotators/corrections/log.ts';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import { replayed } from '../../extractors/privacy/closures/corrected.ts';
-import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
-import { wordingCorrections } from '../edits/correction-origins.ts';
-import { textOfItem } from '../edits/targets.ts';
-import { MinutebookError } from '../errors.ts';
-import { readInputs } from '../store/edits/repository.ts';
-import type { Store } from '../store/objects/store.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import { locate } from '#extractors/annotators/corrections/locate.ts';
+import { correctionLog, type LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { replayed } from '#extractors/privacy/closures/corrected.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { wordingCorrections } from '#pipeline/stages/edits/correction-origins.ts';
+import { textOfItem } from '#pipeline/stages/edits/targets.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Attachment, MinutesRecord } from '#schemas/record.ts';
 
 /** What people have closed, and not opened again. */
 interface Closed {
@@ -52,7 +52,7 @@ async function closedBy(
   isPersonal: (correction: LoggedCorrection) => boolean,
 ): Promise<Closed | null> {
   // This loads every stage, and is needed only where a person has closed something.
-  const { readMeeting } = await import('../meeting-pages.ts');
+  const { readMeeting } = await import('./meeting-pages.ts');
   const { pages, range, inputs } = await readMeeting(store, record.id);
   const layout = layOut(pages);
   if (hash('sha256', layout.text) !== record.extraction.textSha256) return null;

@@ -1,11 +1,11 @@
 // Stage: applies the stored inputs, which are model answers, metadata, corrections and clearances.
 // They refer to facts, so each kind is applied to a draft that is assembled from the annotations before it.
 
-import { annotateFound, annotateInputs } from '../../extractors/annotators/annotators.ts';
-import type { Taught } from '../../extractors/annotators/model/apply.ts';
-import { fingerprintOf } from '../../extractors/annotators/profile/template/fingerprint.ts';
-import { isExampleOf } from '../../extractors/annotators/profile/template/template.ts';
-import { withVolumeDate } from '../../extractors/annotators/volume-date.ts';
+import { annotateFound, annotateInputs } from '#extractors/annotators/annotators.ts';
+import type { Taught } from '#extractors/annotators/model/apply.ts';
+import { fingerprintOf } from '#extractors/annotators/profile/template/fingerprint.ts';
+import { isExampleOf } from '#extractors/annotators/profile/template/template.ts';
+import { withVolumeDate } from '#extractors/annotators/volume-date.ts';
 import type { AnnotatedMeeting } from './annotate.ts';
 import type { Carried, Context, UnlabelledStage } from './stage.ts';
 

@@ -1,10 +1,10 @@
 // Stage: adds the annotations of the tagger and of the template's profile to those of the rules.
 
-import { annotateFound } from '../../extractors/annotators/annotators.ts';
-import { withVolumeDate } from '../../extractors/annotators/volume-date.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
-import type { MeetingRange } from '../../schemas/edits/input.ts';
-import { labelOf } from '../config/stage-versions.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { withVolumeDate } from '#extractors/annotators/volume-date.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { labelOf } from '#pipeline/system/config/stage-versions.ts';
+import type { MeetingRange } from '#schemas/edits/input.ts';
 import type { ResolvedMeeting } from './resolve.ts';
 import { type PureStage, pure } from './stage.ts';
 

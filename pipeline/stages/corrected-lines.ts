@@ -1,16 +1,16 @@
 // Applies a reviewer's corrections of the text to the pages. See docs/review.md#correcting-the-text.
 
-import { keepsPlace } from '../../extractors/annotations/scan-places.ts';
-import { lineCorrections } from '../../extractors/annotators/corrections/log.ts';
-import type { JudgedDocument } from '../../extractors/judgement/judgement.ts';
-import { enclosing } from '../../extractors/layout/model.ts';
-import type { LineChange } from '../../schemas/edits/line-change.ts';
-import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
-import { withLineInPlace } from '../edits/line-in-place.ts';
-import { keepingHidden, withLineNumbers, withPictureText } from '../edits/printed-lines.ts';
-import { transcribedWords, withLineText, writtenWords } from '../formats/transcriptions/line-words.ts';
-import { overlaps } from '../formats/transcriptions/regions.ts';
-import { readInputs } from '../store/edits/repository.ts';
+import { keepsPlace } from '#extractors/annotations/scan-places.ts';
+import { lineCorrections } from '#extractors/annotators/corrections/log.ts';
+import type { JudgedDocument } from '#extractors/judgement/judgement.ts';
+import { enclosing } from '#extractors/layout/model.ts';
+import { transcribedWords, withLineText, writtenWords } from '#pipeline/readers/formats/transcriptions/line-words.ts';
+import { overlaps } from '#pipeline/readers/formats/transcriptions/regions.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { LineChange } from '#schemas/edits/line-change.ts';
+import type { PageModel, ReadDocument, Word } from '#schemas/pages.ts';
+import { withLineInPlace } from './edits/line-in-place.ts';
+import { keepingHidden, withLineNumbers, withPictureText } from './edits/printed-lines.ts';
 import { forcedPage } from './ocr.ts';
 import type { Carried, Stage } from './stage.ts';
 

@@ -1,11 +1,11 @@
 // The last stage: stores the record and the canonical text of each meeting, and then the manifest.
-import type { Minutes } from '../../extractors/validation/record-build.ts';
-import { labelOf } from '../config/stage-versions.ts';
-import { linkMeeting } from '../store/records/history.ts';
-import { type Manifest, writeManifest } from '../store/records/manifest.ts';
-import type { Summary } from '../store/records/summary.ts';
-import { versionWith, withInputs } from '../store/records/versions.ts';
-import { writeRecord } from '../store/records/write.ts';
+import type { Minutes } from '#extractors/validation/record-build.ts';
+import { linkMeeting } from '#pipeline/store/records/history.ts';
+import { type Manifest, writeManifest } from '#pipeline/store/records/manifest.ts';
+import type { Summary } from '#pipeline/store/records/summary.ts';
+import { versionWith, withInputs } from '#pipeline/store/records/versions.ts';
+import { writeRecord } from '#pipeline/store/records/write.ts';
+import { labelOf } from '#pipeline/system/config/stage-versions.ts';
 import type { Carried, Context, Stage } from './stage.ts';
 
 export interface Extracted {

@@ -5,12 +5,12 @@ import { mkdir, rm } from 'node:fs/promises';
 import path from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline as pipe } from 'node:stream/promises';
-import { MinutebookError } from '../errors.ts';
-import { keys } from '../store/objects/keys.ts';
-import type { Store } from '../store/objects/store.ts';
-import type { Original } from '../store/originals/original.ts';
-import { errnoOf, storeFault } from '../system-errors.ts';
-import { temporaryPrefix } from '../temporary-folders.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Original } from '#pipeline/store/originals/original.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf, storeFault } from '#pipeline/system/system-errors.ts';
+import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
 import type { Context } from './stage.ts';
 
 export interface Fetching {

@@ -1,12 +1,12 @@
 // Stage: puts the original file in the store, and checks a copy that is already there.
 
-import { labelOf } from '../config/stage-versions.ts';
-import { MinutebookError } from '../errors.ts';
-import { keys } from '../store/objects/keys.ts';
-import type { Store } from '../store/objects/store.ts';
-import type { Original } from '../store/originals/original.ts';
-import { isIntact, keepOriginal } from '../store/originals/original.ts';
-import { storePath } from '../store/originals/stored-path.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Original } from '#pipeline/store/originals/original.ts';
+import { isIntact, keepOriginal } from '#pipeline/store/originals/original.ts';
+import { storePath } from '#pipeline/store/originals/stored-path.ts';
+import { labelOf } from '#pipeline/system/config/stage-versions.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { Stage } from './stage.ts';
 
 /**

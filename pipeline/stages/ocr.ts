@@ -1,24 +1,24 @@
 // Stage: runs OCR on the pages that need it, caches each page, and merges the results with the text layers.
 
-import { type Inspection, inspected, inspectionOf, type JudgedPage } from '../../extractors/judgement/inspection.ts';
-import type { JudgedDocument, PageJudgement } from '../../extractors/judgement/judgement.ts';
-import { isMostlySound } from '../../extractors/judgement/page-judgement.ts';
-import type { Box, PageModel, ReadDocument } from '../../schemas/pages.ts';
-import type { Configuration } from '../config/configuration.ts';
-import { ocrStages } from '../config/ocr-version.ts';
-import { labelOf } from '../config/stage-versions.ts';
-import { readingFor, storeReading } from '../edits/kept-scans.ts';
-import { MinutebookError } from '../errors.ts';
-import { ocrLimits as defaultLimits, inspectionFactor } from '../limits.ts';
-import { cachedOrNew, isCacheable, withScriptChecked } from '../ocr/cache.ts';
-import { checkedForCovers } from '../ocr/covers/earlier-pages.ts';
-import { markedUnchecked, mergedDocument } from '../ocr/merged-document.ts';
-import type { OcrPage, PageErrorCode } from '../ocr/ocr-page.ts';
-import { pagesWithPoorLayer } from '../ocr/poor-layers.ts';
-import { readPages, type Scan, type ScanReading } from '../ocr/read-pages.ts';
-import type { OcrRequest } from '../ocr/request.ts';
-import { rereadPagesOf } from '../ocr/rereadings.ts';
-import type { Original } from '../store/originals/original.ts';
+import { type Inspection, inspected, inspectionOf, type JudgedPage } from '#extractors/judgement/inspection.ts';
+import type { JudgedDocument, PageJudgement } from '#extractors/judgement/judgement.ts';
+import { isMostlySound } from '#extractors/judgement/page-judgement.ts';
+import { cachedOrNew, isCacheable, withScriptChecked } from '#pipeline/readers/ocr/cache.ts';
+import { checkedForCovers } from '#pipeline/readers/ocr/covers/earlier-pages.ts';
+import { markedUnchecked, mergedDocument } from '#pipeline/readers/ocr/merged-document.ts';
+import type { OcrPage, PageErrorCode } from '#pipeline/readers/ocr/ocr-page.ts';
+import { pagesWithPoorLayer } from '#pipeline/readers/ocr/poor-layers.ts';
+import { readPages, type Scan, type ScanReading } from '#pipeline/readers/ocr/read-pages.ts';
+import type { OcrRequest } from '#pipeline/readers/ocr/request.ts';
+import { rereadPagesOf } from '#pipeline/readers/ocr/rereadings.ts';
+import type { Original } from '#pipeline/store/originals/original.ts';
+import type { Configuration } from '#pipeline/system/config/configuration.ts';
+import { ocrStages } from '#pipeline/system/config/ocr-version.ts';
+import { labelOf } from '#pipeline/system/config/stage-versions.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { ocrLimits as defaultLimits, inspectionFactor } from '#pipeline/system/limits.ts';
+import type { Box, PageModel, ReadDocument } from '#schemas/pages.ts';
+import { readingFor, storeReading } from './edits/kept-scans.ts';
 import type { Carried, Context, Stage } from './stage.ts';
 
 /** Uses cached pages, runs OCR on the rest, and merges both with the text layers. */

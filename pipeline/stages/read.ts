@@ -1,16 +1,16 @@
 // A PDF into its page models: out of the store if they are there, otherwise read in the sandbox and kept.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { type Companions, type PageModel, pageModel, type ReadDocument, readDocument } from '../../schemas/pages.ts';
-import { labelOf } from '../config/stage-versions.ts';
-import { withTranscription } from '../formats/transcriptions/apply.ts';
-import { companionsIn } from '../formats/transcriptions/repository.ts';
-import { recoverGlyphs } from '../ocr/glyphs/recovery.ts';
-import { readInputs } from '../store/edits/repository.ts';
-import { gzipped, readCache } from '../store/objects/cache.ts';
-import { keys } from '../store/objects/keys.ts';
-import type { Store } from '../store/objects/store.ts';
-import type { Original } from '../store/originals/original.ts';
+import { withTranscription } from '#pipeline/readers/formats/transcriptions/apply.ts';
+import { companionsIn } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { recoverGlyphs } from '#pipeline/readers/ocr/glyphs/recovery.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { gzipped, readCache } from '#pipeline/store/objects/cache.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Original } from '#pipeline/store/originals/original.ts';
+import { labelOf } from '#pipeline/system/config/stage-versions.ts';
+import { type Companions, type PageModel, pageModel, type ReadDocument, readDocument } from '#schemas/pages.ts';
 import type { Carried, Context, Stage } from './stage.ts';
 
 /** Checks each page without keeping zod's copy of it, which would double the memory of a volume. */

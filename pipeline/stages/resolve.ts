@@ -1,10 +1,10 @@
 // Stage: rescores the tagger's candidates by the whole document, and chooses the facts among them.
 
-import type { Found } from '../../extractors/annotators/annotators.ts';
-import { resolveWithoutHistory } from '../../extractors/annotators/without-history.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
-import { withPlaceAndNumber } from '../../extractors/rules/meeting/meeting.ts';
-import { rescored } from '../../extractors/tagger/rescore/rescore.ts';
+import type { Found } from '#extractors/annotators/annotators.ts';
+import { resolveWithoutHistory } from '#extractors/annotators/without-history.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { withPlaceAndNumber } from '#extractors/rules/meeting/meeting.ts';
+import { rescored } from '#extractors/tagger/rescore/rescore.ts';
 import type { Carried, UnlabelledStage } from './stage.ts';
 import { type Runtime, type Scored, score, type Tagged } from './tag.ts';
 

@@ -1,16 +1,16 @@
 // Defines a stage, and chains stages into a pipeline in which each takes the output of the one before.
 
-import type { Found } from '../../extractors/annotators/annotators.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
-import type { CalibrationTable } from '../../extractors/confidence/confidence.ts';
-import type { DocumentInput } from '../../schemas/edits/input.ts';
-import type { Companions, ReadDocument } from '../../schemas/pages.ts';
-import type { StageLabel } from '../config/build.ts';
-import type { ReadingContext } from '../edits/kept-scans.ts';
-import type { PlannedMeeting } from '../edits/plan.ts';
-import type { ProfileOffer } from '../profiles/offer.ts';
-import type { Original } from '../store/originals/original.ts';
-import type { Network } from '../tagger/network.ts';
+import type { Found } from '#extractors/annotators/annotators.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import type { CalibrationTable } from '#extractors/confidence/confidence.ts';
+import type { Original } from '#pipeline/store/originals/original.ts';
+import type { StageLabel } from '#pipeline/system/config/build.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { Companions, ReadDocument } from '#schemas/pages.ts';
+import type { ReadingContext } from './edits/kept-scans.ts';
+import type { PlannedMeeting } from './edits/plan.ts';
+import type { ProfileOffer } from './profiles/offer.ts';
+import type { Network } from './tagger/network.ts';
 
 /** What passes between stages: the document and the output so far. */
 export interface Carried<Content> {

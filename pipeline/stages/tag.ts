@@ -1,16 +1,16 @@
 // Stage: the tagger reads the text, and scores candidates for every fact.
 
-import { adapterFor } from '../../extractors/annotators/profile/residual/adapt.ts';
-import { type Selection, selectProfile } from '../../extractors/annotators/profile/template/selection.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
-import { type Candidate, candidatesIn } from '../../extractors/tagger/decode/candidates.ts';
-import { verdictsOf } from '../../extractors/tagger/verdicts.ts';
-import { windowsOf } from '../../extractors/tagger/windows.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
-import { labelOf } from '../config/stage-versions.ts';
-import { assignProfile } from '../profiles/assignment.ts';
-import { installedNetwork } from '../tagger/network.ts';
+import { adapterFor } from '#extractors/annotators/profile/residual/adapt.ts';
+import { type Selection, selectProfile } from '#extractors/annotators/profile/template/selection.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { type Candidate, candidatesIn } from '#extractors/tagger/decode/candidates.ts';
+import { verdictsOf } from '#extractors/tagger/verdicts.ts';
+import { windowsOf } from '#extractors/tagger/windows.ts';
+import { labelOf } from '#pipeline/system/config/stage-versions.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import { assignProfile } from './profiles/assignment.ts';
 import type { Carried, Context, Stage } from './stage.ts';
+import { installedNetwork } from './tagger/network.ts';
 
 export interface Tagged {
   readonly rules: Annotated;

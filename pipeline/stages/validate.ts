@@ -1,8 +1,8 @@
 // Stage: makes the record and adds its issues, coverage, confidence and grade.
 
-import type { Minutes } from '../../extractors/validation/record-build.ts';
-import { validate as validateFacts } from '../../extractors/validation/validate.ts';
-import { labelOf } from '../config/stage-versions.ts';
+import type { Minutes } from '#extractors/validation/record-build.ts';
+import { validate as validateFacts } from '#extractors/validation/validate.ts';
+import { labelOf } from '#pipeline/system/config/stage-versions.ts';
 import type { Assembled } from './assemble.ts';
 import { type PureStage, pure } from './stage.ts';
 

@@ -1,6 +1,6 @@
 // Searches plain pages for the documents of a list. A link is followed for what it gives, within a budget of requests.
-import { hasExtension, importedExtension } from '../../pipeline/formats/file-kind.ts';
-import type { LinkedPage } from '../../pipeline/formats/messages.ts';
+import { hasExtension, importedExtension } from '#pipeline/readers/formats/file-kind.ts';
+import type { LinkedPage } from '#pipeline/readers/formats/messages.ts';
 import type { PortalAt, SourceListing, WebContext } from '../source.ts';
 import { addressesOf, fileNameOf, withoutSecrets } from '../web/address.ts';
 import { DownloadError } from '../web/failures.ts';

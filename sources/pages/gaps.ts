@@ -1,5 +1,5 @@
 // Says what a search of plain pages could not list, and what the user can do about it.
-import type { LinkedPage } from '../../pipeline/formats/messages.ts';
+import type { LinkedPage } from '#pipeline/readers/formats/messages.ts';
 import { DownloadError, failureAt } from '../web/failures.ts';
 import { obstacleOf, pageInstead } from '../web/responses.ts';
 import type { Findings } from './findings.ts';

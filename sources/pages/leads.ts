@@ -1,6 +1,6 @@
 // Describes the links of a page as leads. Their words decide how soon and how often they are tried.
-import { hasExtension, importedExtension, isWordName } from '../../pipeline/formats/file-kind.ts';
-import type { LinkedPage, PageLink } from '../../pipeline/formats/messages.ts';
+import { hasExtension, importedExtension, isWordName } from '#pipeline/readers/formats/file-kind.ts';
+import type { LinkedPage, PageLink } from '#pipeline/readers/formats/messages.ts';
 import { fileNameOf, isWebAddress, withoutSecrets } from '../web/address.ts';
 
 /**

@@ -1,9 +1,9 @@
 // Recognises minutes that are a web page, and finds the pages on which they go on.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { acquireConverter } from '../../pipeline/formats/converter.ts';
-import { sourceLimits } from '../../pipeline/formats/limits.ts';
-import type { LinkedPage, PageLink } from '../../pipeline/formats/messages.ts';
+import { acquireConverter } from '#pipeline/readers/formats/converter.ts';
+import { sourceLimits } from '#pipeline/readers/formats/limits.ts';
+import type { LinkedPage, PageLink } from '#pipeline/readers/formats/messages.ts';
 import type { Content, WebContext, WebEntry } from '../source.ts';
 import { fileNameOf } from '../web/address.ts';
 import { DownloadError } from '../web/failures.ts';

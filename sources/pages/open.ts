@@ -1,8 +1,8 @@
 // Requests an address, and tells what it gives: a page, a file or JSON.
 import { rm } from 'node:fs/promises';
-import { headOf } from '../../pipeline/formats/formats.ts';
-import { sourceLimits } from '../../pipeline/formats/limits.ts';
-import type { LinkedPage } from '../../pipeline/formats/messages.ts';
+import { headOf } from '#pipeline/readers/formats/formats.ts';
+import { sourceLimits } from '#pipeline/readers/formats/limits.ts';
+import type { LinkedPage } from '#pipeline/readers/formats/messages.ts';
 import type { WebContext } from '../source.ts';
 import { discard } from '../web/client.ts';
 import { mediaTypeOf, readPage, save, sentNameOf } from '../web/responses.ts';

@@ -1,5 +1,5 @@
 // Keeps a search to the bodies of the given list. Their names tell lists apart, or else the time that they cover.
-import type { LinkedPage, PageLink } from '../../pipeline/formats/messages.ts';
+import type { LinkedPage, PageLink } from '#pipeline/readers/formats/messages.ts';
 import { decoded, fileNameOf } from '../web/address.ts';
 import { isBelow, isDocumentName, isHome, isOfSite, type Lead, type Linked, namesPapers } from './leads.ts';
 

@@ -2,7 +2,7 @@
 //
 //   /AgendaCenter/ViewFile/Minutes/_02222022-449     the kind, the day and the id of a file
 import * as z from 'zod';
-import type { PortalPage } from '../../pipeline/formats/messages.ts';
+import type { PortalPage } from '#pipeline/readers/formats/messages.ts';
 import { DownloadError } from '../web/failures.ts';
 import type { AgendaSystem, SystemFile, SystemMeeting } from './system.ts';
 

@@ -1,13 +1,13 @@
 // Turns a meeting of any agenda system into entries, with the facts that the system states.
 import { hash } from 'node:crypto';
-import { kindOfLabel } from '../../extractors/assemble/kind/link-labels.ts';
-import { kindMatchers } from '../../extractors/assemble/kind/matchers.ts';
-import { lexicons } from '../../extractors/languages/languages.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { withoutLetterSpacing } from '../../extractors/text/normalisation.ts';
-import { hasPhrase } from '../../extractors/text/phrases/matcher.ts';
-import { cleanText } from '../../pipeline/edits/metadata/values.ts';
-import { type Supplied, statusColumn } from '../../schemas/edits/supplied.ts';
+import { kindOfLabel } from '#extractors/assemble/kind/link-labels.ts';
+import { kindMatchers } from '#extractors/assemble/kind/matchers.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { withoutLetterSpacing } from '#extractors/text/normalisation.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { cleanText } from '#pipeline/stages/edits/metadata/values.ts';
+import { type Supplied, statusColumn } from '#schemas/edits/supplied.ts';
 import type { WebEntry } from '../source.ts';
 import { withoutSecrets } from '../web/address.ts';
 import type { SystemFile, SystemMeeting } from './system.ts';

@@ -1,9 +1,9 @@
 // Reads the replies of an agenda system, within limits of size and paging, and validates each.
 import { rm } from 'node:fs/promises';
 import * as z from 'zod';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { sourceLimits } from '../../pipeline/formats/limits.ts';
-import { type PortalPage, portalPage } from '../../pipeline/formats/messages.ts';
+import { sourceLimits } from '#pipeline/readers/formats/limits.ts';
+import { type PortalPage, portalPage } from '#pipeline/readers/formats/messages.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isWanted } from '../filters.ts';
 import type { Gap, WebContext } from '../source.ts';
 import { withoutSecrets } from '../web/address.ts';

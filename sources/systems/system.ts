@@ -1,5 +1,5 @@
 // What an agenda system is to minutebook: it recognises its addresses, and maps its replies to meetings.
-import type { LinkedPage } from '../../pipeline/formats/messages.ts';
+import type { LinkedPage } from '#pipeline/readers/formats/messages.ts';
 import type { WebEntry } from '../source.ts';
 import type { Session } from './session.ts';
 

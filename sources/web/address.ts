@@ -1,8 +1,8 @@
 // Recognises web addresses, and gives the form of one that may be shown and stored.
 import { hash } from 'node:crypto';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { importedExtension } from '../../pipeline/formats/file-kind.ts';
-import { isWebAddress } from '../../pipeline/local-paths.ts';
+import { importedExtension } from '#pipeline/readers/formats/file-kind.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isWebAddress } from '#pipeline/system/local-paths.ts';
 
 export { isWebAddress };
 

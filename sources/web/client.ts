@@ -2,9 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { CookieJar } from 'tough-cookie';
 import { type Dispatcher, fetch, type Response } from 'undici';
-import { describeNetworkError } from '../../pipeline/network-errors.ts';
-import { proxyDispatcher } from '../../pipeline/proxy.ts';
-import { retryAfter } from '../../pipeline/retry-after.ts';
+import { describeNetworkError } from '#pipeline/system/network-errors.ts';
+import { proxyDispatcher } from '#pipeline/system/proxy.ts';
+import { retryAfter } from '#pipeline/system/retry-after.ts';
 import { decoded, isWebAddress } from './address.ts';
 import { DownloadError, statusError } from './failures.ts';
 import { checkBeforeProxy, guardedConnector, type Network, rangeOf, systemNetwork } from './guard.ts';

@@ -1,5 +1,5 @@
 // The reasons for which a page or a document cannot be downloaded.
-import type { DownloadCode, FailedDownload } from '../../schemas/web.ts';
+import type { DownloadCode, FailedDownload } from '#schemas/web.ts';
 
 const saveThem = 'Save the documents with a browser, and import their folder.';
 

@@ -1,9 +1,9 @@
 // Floors for the minutes of city councils that have labelled decisions. Each is a little under today's score.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { countsOf, scoreOf } from '../../evaluation/archives/scores.ts';
-import { scoreStore } from '../../training/accuracy/archives.ts';
-import { keyedFiles, readKeys } from '../../training/accuracy/keys.ts';
+import { countsOf, scoreOf } from '#evaluation/archives/scores.ts';
+import { scoreStore } from '#training/accuracy/archives.ts';
+import { keyedFiles, readKeys } from '#training/accuracy/keys.ts';
 import { minutebook } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { shared, whereShared } from '../shared.ts';

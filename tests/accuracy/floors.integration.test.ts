@@ -1,23 +1,23 @@
 // F1 floors on the documents of the labelled sets that have a text layer. Each is about two points under today's score.
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { alignGold, assembleAligned } from '../../evaluation/alignment/align.ts';
-import { compareRecord } from '../../evaluation/comparison.ts';
-import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
-import { isHeldOut } from '../../evaluation/held-out.ts';
-import { openPageReader, type PageReader } from '../../evaluation/read-pages.ts';
-import { evaluate } from '../../evaluation/report.ts';
-import { overall, sum, type Tallies } from '../../evaluation/tally.ts';
-import { evaluateVolumes, rangesOf } from '../../evaluation/volumes.ts';
-import { selectProfile } from '../../extractors/annotators/profile/template/selection.ts';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../extractors/meetings/boundaries.ts';
-import { sliceDocument } from '../../extractors/meetings/slice.ts';
-import { learnSeries, type Series, seriesOf } from '../../learning/series.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import { alignGold, assembleAligned } from '#evaluation/alignment/align.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { type GoldDocument, readGold } from '#evaluation/gold-set.ts';
+import { isHeldOut } from '#evaluation/held-out.ts';
+import { openPageReader, type PageReader } from '#evaluation/read-pages.ts';
+import { evaluate } from '#evaluation/report.ts';
+import { overall, sum, type Tallies } from '#evaluation/tally.ts';
+import { evaluateVolumes, rangesOf } from '#evaluation/volumes.ts';
+import { selectProfile } from '#extractors/annotators/profile/template/selection.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { sliceDocument } from '#extractors/meetings/slice.ts';
+import { learnSeries, type Series, seriesOf } from '#learning/series.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { shared, whereShared } from '../shared.ts';
 
 describe.skipIf(!whereShared(path.join(shared, 'series')))('labelled sets (skipped without the real minutes)', () => {

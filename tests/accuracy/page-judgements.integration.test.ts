@@ -1,7 +1,7 @@
 // Compares the choice of pages for OCR with model-labelled pages of the corpus.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { agreementOf, halfOf, judgeFolder, readLabelledPages } from '../../evaluation/page-judgements.ts';
+import { agreementOf, halfOf, judgeFolder, readLabelledPages } from '#evaluation/page-judgements.ts';
 import { shared, whereShared } from '../shared.ts';
 import { useRealMinutes } from './real-minutes.ts';
 

@@ -4,10 +4,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { afterAll, inject } from 'vitest';
-import type { Minutes } from '../../extractors/validation/record-build.ts';
-import { openReaderPool, type ReaderPool } from '../../pipeline/formats/pdf-reader/pool.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import type { Minutes } from '#extractors/validation/record-build.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { openReaderPool, type ReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 
 export interface RealMinutes {
   /** As the PDF reader gives them. */

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { minutesRecord } from '../../schemas/record.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import { misreadings } from '../extractors/rereading.ts';
 import { shared, whereShared } from '../shared.ts';
 import { useRealMinutes } from './real-minutes.ts';

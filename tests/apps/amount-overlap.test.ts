@@ -1,6 +1,6 @@
 // Which amounts of one decision the Spending page offers to count together.
 import { expect, it } from 'vitest';
-import { mayOverlap } from '../../apps/review/spending/overlap.ts';
+import { mayOverlap } from '#apps/review/spending/overlap.ts';
 
 it.each([
   ['£31000 a year, or £124000 for four years', true],

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { assistDocument } from '../../assist/reading/assist.ts';
-import { storeReply } from '../../assist/reading/repository.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import { listDocuments } from '../../pipeline/store/records/repository.ts';
+import { assistDocument } from '#assist/reading/assist.ts';
+import { storeReply } from '#assist/reading/repository.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { listDocuments } from '#pipeline/store/records/repository.ts';
 import { answerTo, missed, settings, textOf } from '../assist/samples.ts';
 import { importSample } from '../bench/answered.ts';
 import { completion, startScriptedModel } from '../servers/model.ts';

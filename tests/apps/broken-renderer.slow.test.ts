@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { testPdf } from '../../pipeline/ocr/render/test-page.ts';
+import { testPdf } from '#pipeline/readers/ocr/render/test-page.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { end } from './command.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-broken-renderer-'));

@@ -5,9 +5,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { errorTable } from '../../pipeline/errors.ts';
-import { failure } from '../../schemas/failure.ts';
-import { minutesRecord } from '../../schemas/record.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import { failure } from '#schemas/failure.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import { hashesBelow, makePdf, inNewProcess as minutebook, minutesLines, start } from './command.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-cli-'));

@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openRequests } from '../../pipeline/store/objects/s3/requests.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
 import { until } from '../servers/cluster.ts';
 import { type RedisServer, startRedis } from '../servers/redis.ts';
 import { type S3Server, startS3 } from '../servers/s3.ts';

@@ -6,9 +6,9 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { goldenFolder } from '../../fixtures/golden.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { modelFolder, readModelFiles } from '../../pipeline/tagger/model-files.ts';
+import { goldenFolder } from '#fixtures/golden.ts';
+import { modelFolder, readModelFiles } from '#pipeline/stages/tagger/model-files.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { end } from './command.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-damaged-model-'));

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { fitted } from '../../apps/cli/summary/parts.ts';
-import { modelParts } from '../../apps/cli/summary/run-parts.ts';
-import { problemOf } from '../../apps/server/problems.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { fitted } from '#apps/cli/summary/parts.ts';
+import { modelParts } from '#apps/cli/summary/run-parts.ts';
+import { problemOf } from '#apps/server/problems.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { cliFor, newFolder } from '../upgrade/frozen-store.ts';
 import { fillFolder, minutebook } from './command.ts';
 

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { buildProgram } from '../../apps/cli/program.ts';
-import { commandReference, printedHelp } from '../../apps/cli/reference.ts';
-import { errorTable } from '../../pipeline/errors.ts';
+import { buildProgram } from '#apps/cli/program.ts';
+import { commandReference, printedHelp } from '#apps/cli/reference.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 
 const reference = await commandReference();
 const program = await buildProgram();

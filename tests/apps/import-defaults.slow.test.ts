@@ -4,8 +4,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { afterAll, describe, expect, it } from 'vitest';
-import { corruptPage } from '../../fixtures/hostile/broken.ts';
-import { errorTable } from '../../pipeline/errors.ts';
+import { corruptPage } from '#fixtures/hostile/broken.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 import { docx, paragraph, run } from '../pipeline/formats/documents.ts';
 import { makePdf, minutebook, minutesLines } from './command.ts';
 

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { minutesRecord } from '../../schemas/record.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import { descendantsOf, isGone } from '../servers/cluster.ts';
 import { end, fillFolder, hashesBelow, minutebook, start, until } from './command.ts';
 

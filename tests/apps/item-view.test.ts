@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it } from 'vitest';
-import { itemText } from '../../apps/cli/views/item-view.ts';
+import { itemText } from '#apps/cli/views/item-view.ts';
 import { recordOf } from '../extractors/recorded.ts';
 
 it('shows parts and participants', async () => {

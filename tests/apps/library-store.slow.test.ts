@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { serve } from '../../apps/server/serve.ts';
+import { serve } from '#apps/server/serve.ts';
+import { openArchive as openTasks } from '#operations/archive/archive.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 import { type Archive, type ImportProgress, openArchive } from '../../index.ts';
-import { openArchive as openTasks } from '../../operations/archive/archive.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
 import { minutebook } from './command.ts';
 import { granted } from './server/context.ts';
 

@@ -6,9 +6,9 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { goldenCases, goldenFolder } from '../../fixtures/golden.ts';
+import { goldenCases, goldenFolder } from '#fixtures/golden.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { type Archive, extract, type ImportReport, MinutebookError, openArchive, schemas } from '../../index.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
 import { minutebook } from './command.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-library-'));

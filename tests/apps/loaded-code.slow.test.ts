@@ -36,7 +36,11 @@ const heavy = [servers, parsers, extraction, wordLists, catalogueWriting];
 
 test.for([
   { args: ['extract', 'minutes'], own: 'operations/tasks/process/extract.ts', unneeded: [/^node:sqlite/] },
-  { args: ['search', 'bench'], own: 'catalogue/search/search.ts', unneeded: [/^pipeline\/(workers|processes)\//] },
+  {
+    args: ['search', 'bench'],
+    own: 'catalogue/search/search.ts',
+    unneeded: [/^pipeline\/(jobs\/workers|system\/processes)\//],
+  },
   { args: ['status'], own: 'operations/tasks/store/status.ts', unneeded: [/^catalogue\/search\/search/] },
 ])('$args.0 loads only what it needs', async ({ args, own, unneeded }) => {
   const loaded = await loadedBy(args);

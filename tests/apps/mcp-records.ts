@@ -1,5 +1,5 @@
 // The invented records that the tests of `minutebook mcp` read.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { ballot, decision, inventedRecord, item, on, person, section, vote } from '../catalogue/invented.ts';
 
 export const granted = 'Der bevilges 250.000 kr.';

@@ -1,7 +1,7 @@
 // The review status that an assistant is given with each fact.
 import { expect, it } from 'vitest';
-import { facts } from '../../catalogue/citations/facts.ts';
-import type { Amount, MinutesRecord } from '../../schemas/record.ts';
+import { facts } from '#catalogue/citations/facts.ts';
+import type { Amount, MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, reading } from '../catalogue/archive.ts';
 import { decision, inventedRecord, item } from '../catalogue/invented.ts';
 

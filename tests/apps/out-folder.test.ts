@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { writeBelow } from '../../apps/cli/out-folder.ts';
-import { targetsOf } from '../../apps/cli/targets.ts';
+import { writeBelow } from '#apps/cli/out-folder.ts';
+import { targetsOf } from '#apps/cli/targets.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-out-'));
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));

@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { openStore } from '#pipeline/store/objects/address.ts';
 import { extract, openArchive } from '../../index.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
 import { club, clubProfile, editedProfile, trust } from '../pipeline/profiles/samples.ts';
 import { sha256 } from '../pipeline/samples.ts';
 import { startRedis } from '../servers/redis.ts';

@@ -1,10 +1,10 @@
 // Commands that go through a whole archive say what they are doing, also without a terminal.
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { inventedMeeting, putRecord } from '../../bench/invented-archive.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { inventedMeeting, putRecord } from '#bench/invented-archive.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
 import { testFolder } from '../catalogue/archive.ts';
 import { minutebook } from './command.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { spanOf } from '../../apps/cli/progress.ts';
+import { spanOf } from '#apps/cli/progress.ts';
 
 describe('a span of time in words', () => {
   it.each([

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { pulseText } from '../../apps/cli/views/pulse-view.ts';
-import type { ClusterProgress } from '../../pipeline/queue/progress.ts';
+import { pulseText } from '#apps/cli/views/pulse-view.ts';
+import type { ClusterProgress } from '#pipeline/jobs/queue/progress.ts';
 
 const none = { waiting: 0, active: 0, delayed: 0 };
 const pulse: ClusterProgress = {

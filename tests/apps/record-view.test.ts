@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { failureText, recordText } from '../../apps/cli/views/record-view.ts';
-import type { Attachment, Attendance, Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import { failureText, recordText } from '#apps/cli/views/record-view.ts';
+import type { Attachment, Attendance, Decision, Item, MinutesRecord, Vote } from '#schemas/record.ts';
 import { emptyAttachment, emptyDecision, emptyItem, emptyPerson, emptyVote } from '../empty-record.ts';
 import { sampleRecord } from '../pipeline/samples.ts';
 

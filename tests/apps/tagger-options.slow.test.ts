@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { extractGold } from '../../evaluation/extraction.ts';
-import { readGold } from '../../evaluation/gold-set.ts';
-import { goldenFolder } from '../../fixtures/golden.ts';
-import { resolveConfiguration } from '../../pipeline/config/options.ts';
+import { extractGold } from '#evaluation/extraction.ts';
+import { readGold } from '#evaluation/gold-set.ts';
+import { goldenFolder } from '#fixtures/golden.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
 import { minutebook } from './command.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-tagger-options-'));

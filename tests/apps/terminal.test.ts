@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { oneLine, printable } from '../../apps/cli/terminal.ts';
+import { oneLine, printable } from '#apps/cli/terminal.ts';
 
 describe('text on a terminal', () => {
   it.each([

@@ -46,8 +46,7 @@ it.each([
       // It only writes an edit.
       'operations/defaults.ts',
       // Neither has a public view.
-      'operations/tasks/links/organization.ts',
-      'operations/tasks/links/proposals.ts',
+      'operations/tasks/links.ts',
       // Only for the digest of an internal output's inputs.
       'operations/updates/inputs.ts',
     ],
@@ -94,11 +93,11 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/runs/successors.ts',
     'operations/tasks/masks/inherit.ts',
     // It only says whether a mask keeps a followed search off the website.
-    'operations/tasks/news/follow.ts',
+    'operations/tasks/news.ts',
     'operations/tasks/publication/standings.ts',
     'operations/tasks/store/remove.ts',
-    'operations/tasks/upgrade/upgrade.ts',
-    'operations/tasks/versions/versions.ts',
+    'operations/tasks/upgrade.ts',
+    'operations/tasks/versions.ts',
     'operations/updates/inputs.ts',
     'operations/updates/output-problems.ts',
     'operations/updates/outputs.ts',

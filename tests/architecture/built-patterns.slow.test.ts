@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openReaderPool } from '../../pipeline/formats/pdf-reader/pool.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
 import { dangersOf } from './pattern-dangers.ts';
 import { root } from './source.ts';
 
@@ -27,7 +27,7 @@ afterAll(() => {
 
 /** Patterns are built when they are first needed, so every sample of the project is gone through. */
 async function goThroughSamples(): Promise<void> {
-  const { extractPages } = await import('../../pipeline/workers/extract-pages.ts');
+  const { extractPages } = await import('#pipeline/jobs/workers/extract-pages.ts');
   const readers = await openReaderPool({ size: 1 });
   try {
     for (const sample of fs.readdirSync(samples)) {

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { readGold } from '../../evaluation/gold-set.ts';
+import { readGold } from '#evaluation/gold-set.ts';
 import { shared, whereShared } from '../shared.ts';
 import { root, type SourceFile, sourceFile, sourceFiles } from './source.ts';
 

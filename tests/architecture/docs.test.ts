@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { limitDefaults, resolveLimits } from '../../pipeline/config/limit-overrides.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { limitDefaults, resolveLimits } from '#pipeline/system/config/limit-overrides.ts';
 
 const glob = (...patterns: string[]) => fs.globSync(patterns, { cwd: packageRoot });
 const pages = glob(

@@ -1,11 +1,11 @@
 // An entry point parses its input, runs a task of the Archive and formats the result.
 import type { DatabaseSync } from 'node:sqlite';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { ServerContext } from '../../apps/server/app.ts';
-import type { Archive } from '../../operations/archive/archive.ts';
-import type { Catalogue } from '../../operations/archive/context.ts';
-import type { HooksOf, ResultOf, TaskName } from '../../operations/tasks/registry.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import type { ServerContext } from '#apps/server/app.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import type { Catalogue } from '#operations/archive/context.ts';
+import type { HooksOf, ResultOf, TaskName } from '#operations/tasks/registry.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { wayFinder } from './references.ts';
 import { type SourceFile, sourceFile, sourceFiles } from './source.ts';
 

@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { schemaVersion } from '../../schemas/record.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { schemaVersion } from '#schemas/record.ts';
 
 const read = (file: string) => fs.readFileSync(path.join(packageRoot, file), 'utf8');
 const upgrading = path.join('docs', 'upgrading.md');

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { testFolder } from '../catalogue/archive.ts';
 
 it('starts a worker on a later Node.js with no V8 option but its memory limit', () => {
@@ -13,7 +13,7 @@ it('starts a worker on a later Node.js with no V8 option but its memory limit', 
     Object.defineProperty(process.versions, 'node', { value: '99.0.0' });
     childProcess.fork = (_program, _args, { execArgv }) => process.exit(console.log(...execArgv));
     syncBuiltinESMExports();
-    const { startWorker } = await import('./pipeline/workers/worker-process.ts');
+    const { startWorker } = await import('./pipeline/jobs/workers/worker-process.ts');
     startWorker({ program: 'worker', limits: { heapMegabytes: 512 } });`;
   const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { cwd: packageRoot });
   expect(String(stdout).trim()).toBe('--max-old-space-size=512');

@@ -15,7 +15,7 @@ it('runs every test that patches pdf.js in a process of its own', () => {
     imports.filter(({ typeOnly }) => !typeOnly),
     ({ target }) => target,
   );
-  const patching = new Set(['pipeline/pdf/patches/pdfjs.ts']);
+  const patching = new Set(['pipeline/readers/pdf/patches/pdfjs.ts']);
   for (const file of patching) for (const { from } of importers.get(file) ?? []) patching.add(from);
   expect(patching).toContain('tests/pipeline/formats/revision.slow.test.ts');
 

@@ -100,7 +100,7 @@ export function importsOf({ path: file, text, parsed }: SourceFile): Import[] {
     })),
   ];
   return found.map(({ name, typeOnly }) => ({
-    target: name.startsWith('.') ? path.posix.normalize(path.posix.join(path.posix.dirname(file), name)) : name,
+    target: name.startsWith('.') ? path.posix.join(path.posix.dirname(file), name) : name.replace(/^#/, ''),
     typeOnly,
   }));
 }

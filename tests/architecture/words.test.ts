@@ -3,8 +3,8 @@ import { RegExpParser, visitRegExpAST } from '@eslint-community/regexpp';
 import { Visitor } from 'oxc-parser';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { languageCodes, loadLanguages } from '../../languages/compiler/folders.ts';
-import { publishedSchemas } from '../../schemas/publish.ts';
+import { languageCodes, loadLanguages } from '#languages/compiler/folders.ts';
+import { publishedSchemas } from '#schemas/publish.ts';
 import { type SourceFile, sourceFile, sourceFiles } from './source.ts';
 
 /** The same in every language: endings of file names (`jp` and `mp` are what patterns leave of `jpe?g` and `mp[34]`) and sizes. */

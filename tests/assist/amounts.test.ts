@@ -1,6 +1,6 @@
 // A model's amounts are counted once, like those of the tagger.
 import { expect, it } from 'vitest';
-import { isUnknownAmount } from '../../catalogue/rows/unknown-amounts.ts';
+import { isUnknownAmount } from '#catalogue/rows/unknown-amounts.ts';
 import { answerTo, archiveOf, minutes, pointerTo } from './samples.ts';
 
 /** The model takes every sum in `given` for expenditure. The decision is the line that starts with "Resolved". */

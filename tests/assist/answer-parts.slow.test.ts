@@ -1,14 +1,14 @@
 // What version 2 of the answer added, and that version 1 stays valid.
 import { expect, it } from 'vitest';
-import { storeReply } from '../../assist/reading/repository.ts';
-import { requestFor, settingsHash } from '../../assist/reading/request.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { findMaskSuggestions } from '../../pipeline/review/corrections/mask-suggestions.ts';
-import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { AnsweredItem } from '../../schemas/assist/model.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { storeReply } from '#assist/reading/repository.ts';
+import { requestFor, settingsHash } from '#assist/reading/request.ts';
+import { findMaskSuggestions } from '#pipeline/jobs/review/corrections/mask-suggestions.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { AnsweredItem } from '#schemas/assist/model.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { fileOf, keysIn } from '../pipeline/volumes/samples.ts';
 import { answerTo, archiveOf, minutes, pointerTo, settings, textOf } from './samples.ts';
 

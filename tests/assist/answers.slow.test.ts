@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
-import { revertDocument } from '../../assist/reading/assist.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import { installedNetwork } from '../../pipeline/tagger/network.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { ModelAnswer } from '../../schemas/assist/model.ts';
+import { revertDocument } from '#assist/reading/assist.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { installedNetwork } from '#pipeline/stages/tagger/network.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { ModelAnswer } from '#schemas/assist/model.ts';
 import { club } from '../pipeline/profiles/samples.ts';
 import { fileOf, keysIn, meetingsIn } from '../pipeline/volumes/samples.ts';
 import { answerTo, archiveOf, decisionsOf, factsOf, minutes, missed, modelIssues, pointerTo } from './samples.ts';

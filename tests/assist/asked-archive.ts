@@ -1,8 +1,8 @@
 // A store without a publication answer, and the way to ask it with a stand-in model.
 import path from 'node:path';
 import { afterAll, expect } from 'vitest';
-import { openArchive } from '../../operations/archive/archive.ts';
-import type { InputOf } from '../../operations/tasks/registry.ts';
+import { openArchive } from '#operations/archive/archive.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
 import { minutebook } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { startScriptedModel } from '../servers/model.ts';

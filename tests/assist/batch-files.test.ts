@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { noUsage } from '../../assist/endpoint/budget.ts';
-import { openRequestFile, readResponses } from '../../assist/reading/batch-files.ts';
+import { noUsage } from '#assist/endpoint/budget.ts';
+import { openRequestFile, readResponses } from '#assist/reading/batch-files.ts';
 import { completion } from '../servers/model.ts';
 import { answerTo, archiveOf, decisionsOf, minutes, missed, settings, textOf } from './samples.ts';
 

@@ -1,8 +1,8 @@
 // The benchmark tries a model at a real llama.cpp server. The model is far too small for the task, so its answer is not used.
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { tryModel } from '../../bench/benchmark/answers/trial.ts';
-import { scored } from '../../bench/benchmark/measure.ts';
+import { tryModel } from '#bench/benchmark/answers/trial.ts';
+import { scored } from '#bench/benchmark/measure.ts';
 import { importSample } from '../bench/answered.ts';
 import { startLlama } from '../servers/model.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { promptBlocks, renderBlocks } from '../../extractors/annotators/model/blocks.ts';
-import { pointersInto } from '../../extractors/annotators/model/pointers.ts';
-import { layOut } from '../../extractors/layout/lay-out.ts';
+import { promptBlocks, renderBlocks } from '#extractors/annotators/model/blocks.ts';
+import { pointersInto } from '#extractors/annotators/model/pointers.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 const row = (...cells: string[]) => cells.map((cell) => cell.padEnd(24)).join('');

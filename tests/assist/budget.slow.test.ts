@@ -1,14 +1,14 @@
 // What a run may cost, measured by what a scripted endpoint would bill.
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { Budget } from '../../assist/endpoint/budget.ts';
-import { openClient } from '../../assist/endpoint/client.ts';
-import type { RequestSettings } from '../../assist/endpoint/settings.ts';
-import { revertDocument } from '../../assist/reading/assist.ts';
-import { type Reading, readWithModel } from '../../assist/runs/run.ts';
-import { UselessAnswers } from '../../assist/runs/useless-answers.ts';
-import { noMetadata } from '../../extractors/annotators/metadata/state.ts';
-import { putArchiveMask } from '../../pipeline/store/edits/archive-masks.ts';
-import { appendInput } from '../../pipeline/store/edits/repository.ts';
+import { Budget } from '#assist/endpoint/budget.ts';
+import { openClient } from '#assist/endpoint/client.ts';
+import type { RequestSettings } from '#assist/endpoint/settings.ts';
+import { revertDocument } from '#assist/reading/assist.ts';
+import { type Reading, readWithModel } from '#assist/runs/run.ts';
+import { UselessAnswers } from '#assist/runs/useless-answers.ts';
+import { noMetadata } from '#extractors/annotators/metadata/state.ts';
+import { putArchiveMask } from '#pipeline/store/edits/archive-masks.ts';
+import { appendInput } from '#pipeline/store/edits/repository.ts';
 import { withBoundary } from '../protected.ts';
 import { completion, type Scripted, startScriptedModel } from '../servers/model.ts';
 import { answerTo, archiveOf, minutes, settings } from './samples.ts';

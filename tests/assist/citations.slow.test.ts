@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { openArchive } from '../../operations/archive/archive.ts';
+import { openArchive } from '#operations/archive/archive.ts';
 import { makePdf, minutebook } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { startScriptedModel } from '../servers/model.ts';

@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { openClient } from '../../assist/endpoint/client.ts';
-import { adaptedBody, unrestricted } from '../../assist/endpoint/parameters.ts';
-import { completionReply, errorReply, type FailedReply } from '../../assist/endpoint/reply.ts';
-import { retryPause } from '../../assist/endpoint/retries.ts';
-import { testRequest } from '../../assist/reading/request.ts';
-import { causeOf } from '../../operations/services/model/failures.ts';
+import { openClient } from '#assist/endpoint/client.ts';
+import { adaptedBody, unrestricted } from '#assist/endpoint/parameters.ts';
+import { completionReply, errorReply, type FailedReply } from '#assist/endpoint/reply.ts';
+import { retryPause } from '#assist/endpoint/retries.ts';
+import { testRequest } from '#assist/reading/request.ts';
+import { causeOf } from '#operations/services/model/failures.ts';
 import { startScriptedModel } from '../servers/model.ts';
 import { settings } from './samples.ts';
 

@@ -1,5 +1,5 @@
 // Synthetic minutes that the tagger reads correctly, and an answer with one dispute of each kind.
-import type { AnsweredItem, ModelAnswer } from '../../schemas/assist/model.ts';
+import type { AnsweredItem, ModelAnswer } from '#schemas/assist/model.ts';
 import { answerTo, minutes, pointerTo } from './samples.ts';
 
 export const disputedMinutes = [

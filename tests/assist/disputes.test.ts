@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { revertDocument } from '../../assist/reading/assist.ts';
-import { recordRows } from '../../catalogue/rows/record-rows.ts';
-import { withoutGuesses } from '../../exports/site/statements.ts';
-import { recordFacts } from '../../extractors/assemble/record-facts.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { undecidedDisputes } from '../../schemas/dispute.ts';
-import type { Edit } from '../../schemas/edits/correction.ts';
-import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+import { revertDocument } from '#assist/reading/assist.ts';
+import { recordRows } from '#catalogue/rows/record-rows.ts';
+import { withoutGuesses } from '#exports/site/statements.ts';
+import { recordFacts } from '#extractors/assemble/record-facts.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import { agreeing, disputedMinutes, disputing } from './disputed.ts';
 import { archiveOf } from './samples.ts';
 

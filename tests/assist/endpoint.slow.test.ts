@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { noUsage } from '../../assist/endpoint/budget.ts';
-import { openClient } from '../../assist/endpoint/client.ts';
-import type { ModelRequest } from '../../assist/reading/request.ts';
-import { assistEach } from '../../assist/runs/documents.ts';
+import { noUsage } from '#assist/endpoint/budget.ts';
+import { openClient } from '#assist/endpoint/client.ts';
+import type { ModelRequest } from '#assist/reading/request.ts';
+import { assistEach } from '#assist/runs/documents.ts';
 import { completion, startScriptedModel } from '../servers/model.ts';
 import { answerTo, archiveOf, decisionsOf, factsOf, minutes, missed, modelIssues } from './samples.ts';
 

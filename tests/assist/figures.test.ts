@@ -1,6 +1,6 @@
 // Which figures of a statement a quote supports.
 import { expect, it } from 'vitest';
-import { figuresIn, isAmong, unknownFigures } from '../../assist/asking/figures.ts';
+import { figuresIn, isAmong, unknownFigures } from '#assist/asking/figures.ts';
 
 it.each([
   ['$1.2 million', '$1.2 million', true],

@@ -1,7 +1,7 @@
 // Proves the protocol against a real server. The model is far too small for the task, so this says nothing about quality.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { openClient } from '../../assist/endpoint/client.ts';
-import type { Reply } from '../../assist/endpoint/reply.ts';
+import { openClient } from '#assist/endpoint/client.ts';
+import type { Reply } from '#assist/endpoint/reply.ts';
 import { startLlama } from '../servers/model.ts';
 import { archiveOf, factsOf, minutes, modelIssues, textOf } from './samples.ts';
 

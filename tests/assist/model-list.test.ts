@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { listModels } from '../../assist/endpoint/model-list.ts';
-import { cloudHostOf, type ProviderId, providerAt, providers } from '../../assist/endpoint/providers.ts';
-import { requireModel } from '../../assist/endpoint/settings.ts';
+import { listModels } from '#assist/endpoint/model-list.ts';
+import { cloudHostOf, type ProviderId, providerAt, providers } from '#assist/endpoint/providers.ts';
+import { requireModel } from '#assist/endpoint/settings.ts';
 import { type MockResponse, startMock } from '../servers/mock.ts';
 
 const key = 'test-key-5f2a';

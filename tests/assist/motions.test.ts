@@ -1,6 +1,6 @@
 // The extent of a motion, and the entries of a consent agenda, in scripted answers.
 import { expect, it } from 'vitest';
-import type { AnsweredItem, AnsweredVote } from '../../schemas/assist/model.ts';
+import type { AnsweredItem, AnsweredVote } from '#schemas/assist/model.ts';
 import { answerTo, archiveOf, minutes, pointerTo } from './samples.ts';
 
 type At = (words: string) => string;

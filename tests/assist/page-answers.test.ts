@@ -1,12 +1,12 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { placeLines } from '../../assist/transcription/alignment.ts';
-import type { PageAnswer } from '../../assist/transcription/prompt.ts';
-import { refusalOf } from '../../assist/transcription/refusals.ts';
-import { viewsOf } from '../../assist/transcription/request.ts';
-import { storedPage, withoutEmptyLines } from '../../assist/transcription/stored-page.ts';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import type { PageInk } from '../../pipeline/public/pdf-writer/messages.ts';
+import { placeLines } from '#assist/transcription/alignment.ts';
+import type { PageAnswer } from '#assist/transcription/prompt.ts';
+import { refusalOf } from '#assist/transcription/refusals.ts';
+import { viewsOf } from '#assist/transcription/request.ts';
+import { storedPage, withoutEmptyLines } from '#assist/transcription/stored-page.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { PageInk } from '#pipeline/public/pdf-writer/messages.ts';
 import { onScan, pageFile, region as written } from '../pipeline/transcriptions/page-files.ts';
 
 const texts = (count: number) =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { noMetadata } from '../../extractors/annotators/metadata/state.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { appendInput } from '../../pipeline/store/edits/repository.ts';
+import { noMetadata } from '#extractors/annotators/metadata/state.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { appendInput } from '#pipeline/store/edits/repository.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { answerTo, archiveOf, decisionsOf, minutes, missed, pointerTo } from './samples.ts';
 

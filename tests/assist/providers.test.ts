@@ -4,11 +4,11 @@ import http from 'node:http';
 import https from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { type Meter, openClient } from '../../assist/endpoint/client.ts';
-import { checkedUrl } from '../../assist/endpoint/settings.ts';
-import { testRequest } from '../../assist/reading/request.ts';
-import { pageRequest } from '../../assist/transcription/request.ts';
-import type { PageModel } from '../../schemas/pages.ts';
+import { type Meter, openClient } from '#assist/endpoint/client.ts';
+import { checkedUrl } from '#assist/endpoint/settings.ts';
+import { testRequest } from '#assist/reading/request.ts';
+import { pageRequest } from '#assist/transcription/request.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { completion, type Scripted, startScriptedModel } from '../servers/model.ts';
 import { answerTo, settings } from './samples.ts';
 

@@ -1,7 +1,7 @@
 // What a model has read reaches the record: topics, the vote of each decision, movers, proxies and sums.
 import { expect, it } from 'vitest';
-import { repaired } from '../../assist/endpoint/repair.ts';
-import { type AnsweredItem, type AnsweredVote, type ModelAnswer, modelAnswer } from '../../schemas/assist/model.ts';
+import { repaired } from '#assist/endpoint/repair.ts';
+import { type AnsweredItem, type AnsweredVote, type ModelAnswer, modelAnswer } from '#schemas/assist/model.ts';
 import { answerTo, archiveOf, minutes, pointerTo } from './samples.ts';
 
 type At = (words: string) => string;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { completionReply, errorReply } from '../../assist/endpoint/reply.ts';
-import { retryPause } from '../../assist/endpoint/retries.ts';
+import { completionReply, errorReply } from '#assist/endpoint/reply.ts';
+import { retryPause } from '#assist/endpoint/retries.ts';
 import { completion } from '../servers/model.ts';
 import { answerTo, minutes } from './samples.ts';
 

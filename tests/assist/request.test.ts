@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { testRequest, withImages } from '../../assist/reading/request.ts';
+import { testRequest, withImages } from '#assist/reading/request.ts';
 import { settings } from './samples.ts';
 
 it('sends a schema with no more unions than Claude takes', async () => {

@@ -1,11 +1,11 @@
 // Synthetic minutes with a decision that the rules miss, a scripted answer to them, and a store that holds them.
 
-import { modelDefaults, type RequestSettings } from '../../assist/endpoint/settings.ts';
-import { assistDocument, currentRecord, type Send } from '../../assist/reading/assist.ts';
-import type { ModelRequest } from '../../assist/reading/request.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import type { AnsweredItem, ModelAnswer } from '../../schemas/assist/model.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { modelDefaults, type RequestSettings } from '#assist/endpoint/settings.ts';
+import { assistDocument, currentRecord, type Send } from '#assist/reading/assist.ts';
+import type { ModelRequest } from '#assist/reading/request.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { AnsweredItem, ModelAnswer } from '#schemas/assist/model.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { fileOf, importFile } from '../pipeline/volumes/samples.ts';
 
 export const missed = 'The pond gets its railing before the winter.';

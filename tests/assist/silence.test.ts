@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { openClient } from '../../assist/endpoint/client.ts';
-import { testRequest } from '../../assist/reading/request.ts';
+import { openClient } from '#assist/endpoint/client.ts';
+import { testRequest } from '#assist/reading/request.ts';
 import { startScriptedModel } from '../servers/model.ts';
 import { settings } from './samples.ts';
 

@@ -1,10 +1,10 @@
 // An archive of one invented meeting with its key, imported as the benchmark does, and a model's answer to it.
 import fs from 'node:fs';
 import path from 'node:path';
-import type { Imported } from '../../bench/benchmark/measure.ts';
-import type { Build } from '../../bench/compare/builds.ts';
-import { archiveOf, importArchive } from '../../bench/compare/readings.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import type { Imported } from '#bench/benchmark/measure.ts';
+import type { Build } from '#bench/compare/builds.ts';
+import { archiveOf, importArchive } from '#bench/compare/readings.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { makePdf } from '../apps/command.ts';
 import { minutes } from '../assist/samples.ts';
 import { scratchFolder } from '../scratch.ts';

@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { promptVersion } from '../../assist/reading/prompt.ts';
-import { committedAnswers } from '../../bench/benchmark/answers/replay.ts';
+import { promptVersion } from '#assist/reading/prompt.ts';
+import { committedAnswers } from '#bench/benchmark/answers/replay.ts';
 import {
   archiveNames,
   archivesFolder,
@@ -13,18 +13,18 @@ import {
   keyedNames,
   listedFiles,
   scoresOf,
-} from '../../bench/benchmark/archives.ts';
-import { commitScores, registerFigures } from '../../bench/benchmark/figures.ts';
-import { changedFacts, type Scored } from '../../bench/benchmark/floors.ts';
-import { positionOf, wordsAt } from '../../bench/benchmark/positions.ts';
-import { coverage, coverageFailures, floorFailures } from '../../bench/benchmark/report.ts';
-import { wordsOf } from '../../evaluation/archives/matching.ts';
-import { type Finding, finding, measures, verdicts } from '../../evaluation/archives/scores.ts';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { requestedAnswers } from '../../schemas/assist/model.ts';
-import { rangeOf } from '../../training/accuracy/pages.ts';
-import { inventedPages } from '../../training/data/invented.ts';
+} from '#bench/benchmark/archives.ts';
+import { commitScores, registerFigures } from '#bench/benchmark/figures.ts';
+import { changedFacts, type Scored } from '#bench/benchmark/floors.ts';
+import { positionOf, wordsAt } from '#bench/benchmark/positions.ts';
+import { coverage, coverageFailures, floorFailures } from '#bench/benchmark/report.ts';
+import { wordsOf } from '#evaluation/archives/matching.ts';
+import { type Finding, finding, measures, verdicts } from '#evaluation/archives/scores.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { requestedAnswers } from '#schemas/assist/model.ts';
+import { rangeOf } from '#training/accuracy/pages.ts';
+import { inventedPages } from '#training/data/invented.ts';
 
 describe('the committed archives', () => {
   it.each(archiveNames())('%s has keys and scores for the same listed files, and a publisher', (name) => {

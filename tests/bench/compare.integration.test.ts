@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { buildCommit } from '../../bench/compare/builds.ts';
-import { archivesIn, readArchive } from '../../bench/compare/readings.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { buildCommit } from '#bench/compare/builds.ts';
+import { archivesIn, readArchive } from '#bench/compare/readings.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { scratchFolder } from '../scratch.ts';
 
 function folderWith(files: Record<string, string | Buffer>): string {

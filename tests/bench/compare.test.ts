@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { type Comparison, compareReadings, largestFirst, readMeetingOf } from '../../bench/compare/changes.ts';
-import type { Decision, Item, Meeting } from '../../schemas/record.ts';
+import { type Comparison, compareReadings, largestFirst, readMeetingOf } from '#bench/compare/changes.ts';
+import type { Decision, Item, Meeting } from '#schemas/record.ts';
 import { emptyDecision, emptyItem, emptyMeeting, emptyRecord } from '../empty-record.ts';
 
 const repair = emptyDecision('d1', 'The pier is repaired.');

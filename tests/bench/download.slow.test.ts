@@ -5,8 +5,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import type { ListedFile } from '../../bench/benchmark/archives.ts';
-import { gather } from '../../bench/benchmark/download.ts';
+import type { ListedFile } from '#bench/benchmark/archives.ts';
+import { gather } from '#bench/benchmark/download.ts';
 import { scratchFolder } from '../scratch.ts';
 import { serveInThread } from '../servers/thread.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listPeople, peopleQuery } from '../../catalogue/browse/people.ts';
-import { personById } from '../../catalogue/browse/person.ts';
+import { listPeople, peopleQuery } from '#catalogue/browse/people.ts';
+import { personById } from '#catalogue/browse/person.ts';
 import { catalogueOf, dumped, reading, updated } from './archive.ts';
 import { board, type Listed, meeting, months, strangers, surnames } from './club.ts';
 import { archiveOf } from './edited-archive.ts';

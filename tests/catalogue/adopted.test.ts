@@ -1,10 +1,10 @@
 // A filter for what was adopted finds it also if it was amended, and counts tell business from procedure.
 import { expect, it } from 'vitest';
-import { countTable } from '../../apps/cli/views/decisions-view.ts';
-import { facetsOf } from '../../catalogue/browse/facets.ts';
-import { listDecisions } from '../../catalogue/decisions/list.ts';
-import { decisionsQuery } from '../../catalogue/decisions/options.ts';
-import { search } from '../../catalogue/search/search.ts';
+import { countTable } from '#apps/cli/views/decisions-view.ts';
+import { facetsOf } from '#catalogue/browse/facets.ts';
+import { listDecisions } from '#catalogue/decisions/list.ts';
+import { decisionsQuery } from '#catalogue/decisions/options.ts';
+import { search } from '#catalogue/search/search.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { decision, inventedRecord, item } from './invented.ts';
 

@@ -1,7 +1,7 @@
 // The line that is shown for a sum never names the payee of another.
 import { DatabaseSync } from 'node:sqlite';
 import { expect, it } from 'vitest';
-import { lineReader } from '../../catalogue/links/amount-lines.ts';
+import { lineReader } from '#catalogue/links/amount-lines.ts';
 
 function lineIn(text: string): string {
   const db = new DatabaseSync(':memory:');

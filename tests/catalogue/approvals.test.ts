@@ -1,6 +1,6 @@
 // Which earlier minutes a sentence approves as the body's own.
 import { expect, it } from 'vitest';
-import { approvedDates, wordsIn } from '../../catalogue/check-up/missing/approvals.ts';
+import { approvedDates, wordsIn } from '#catalogue/check-up/missing/approvals.ts';
 
 const read = (language: string, body: string, text: string) =>
   approvedDates(text, { language, date: '2024-06-11', own: new Set(wordsIn(body)) });

@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
-import { openForReading } from '../../catalogue/database.ts';
-import { dumpOf } from '../../catalogue/dump.ts';
-import { type Update, updateCatalogue } from '../../catalogue/update.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { dumpOf } from '#catalogue/dump.ts';
+import { type Update, updateCatalogue } from '#catalogue/update.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { decision, earlier, inventedRecord, item, person, referral, section, storeOf } from './invented.ts';
 
 /** A folder that goes away with the test. */

@@ -1,11 +1,11 @@
 // What the arrangement of a delivery must not override: versions, earlier answers and masks.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { spellingOf } from '../../catalogue/links/edits/filing.ts';
-import { appendEdit, digestOf, documentAnchor } from '../../catalogue/links/edits/repository.ts';
-import { localBoundary } from '../../catalogue/protection/local.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { spellingOf } from '#catalogue/links/edits/filing.ts';
+import { appendEdit, digestOf, documentAnchor } from '#catalogue/links/edits/repository.ts';
+import { localBoundary } from '#catalogue/protection/local.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, dumped, testFolder, updated } from './archive.ts';
 import { board, lines, strangers } from './club.ts';
 import { filed, readers, rowers } from './folders.ts';

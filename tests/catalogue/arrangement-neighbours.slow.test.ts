@@ -1,6 +1,6 @@
 // Bodies and organizations that lie side by side in a delivery, and must not be taken for one.
 import { describe, expect, it } from 'vitest';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf } from './archive.ts';
 import { board, lines, strangers } from './club.ts';
 import { filed, readers, rowers } from './folders.ts';

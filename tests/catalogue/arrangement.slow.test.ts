@@ -1,15 +1,15 @@
 // What the folders of a delivery say about its organizations and bodies, and where joint meetings belong.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { documentsQuery, listDocumentPage } from '../../catalogue/browse/documents.ts';
-import { overviewOf } from '../../catalogue/browse/overview.ts';
-import { currentBodyId } from '../../catalogue/current-ids.ts';
-import { spellingOf } from '../../catalogue/links/edits/filing.ts';
-import { appendEdit, digestOf, documentAnchor, type NewEdit } from '../../catalogue/links/edits/repository.ts';
-import { localBoundary } from '../../catalogue/protection/local.ts';
-import { search } from '../../catalogue/search/search.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { documentsQuery, listDocumentPage } from '#catalogue/browse/documents.ts';
+import { overviewOf } from '#catalogue/browse/overview.ts';
+import { currentBodyId } from '#catalogue/current-ids.ts';
+import { spellingOf } from '#catalogue/links/edits/filing.ts';
+import { appendEdit, digestOf, documentAnchor, type NewEdit } from '#catalogue/links/edits/repository.ts';
+import { localBoundary } from '#catalogue/protection/local.ts';
+import { search } from '#catalogue/search/search.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, testFolder, updated } from './archive.ts';
 import { board, lines, strangers } from './club.ts';
 import { filed, readers, rowers } from './folders.ts';

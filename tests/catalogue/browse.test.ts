@@ -1,21 +1,21 @@
 // The queries behind the lists of the review app.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { caseById, findCases } from '../../catalogue/browse/cases.ts';
-import { documentsQuery, listDocumentPage } from '../../catalogue/browse/documents.ts';
-import { facetsOf } from '../../catalogue/browse/facets.ts';
-import { overviewOf } from '../../catalogue/browse/overview.ts';
-import { listPeople, peopleQuery } from '../../catalogue/browse/people.ts';
-import { personById } from '../../catalogue/browse/person.ts';
-import { resultsOf, resultsQuery } from '../../catalogue/browse/results.ts';
-import { openForReading, openForWriting } from '../../catalogue/database.ts';
-import { followRunLogs, scanStore } from '../../catalogue/live/detection.ts';
-import { readSnapshot } from '../../catalogue/live/snapshot.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { openRunLog } from '../../pipeline/store/records/run-log.ts';
-import { doneEvent } from '../../pipeline/workers/batch.ts';
-import { failedWith } from '../../pipeline/workers/result.ts';
+import { caseById, findCases } from '#catalogue/browse/cases.ts';
+import { documentsQuery, listDocumentPage } from '#catalogue/browse/documents.ts';
+import { facetsOf } from '#catalogue/browse/facets.ts';
+import { overviewOf } from '#catalogue/browse/overview.ts';
+import { listPeople, peopleQuery } from '#catalogue/browse/people.ts';
+import { personById } from '#catalogue/browse/person.ts';
+import { resultsOf, resultsQuery } from '#catalogue/browse/results.ts';
+import { openForReading, openForWriting } from '#catalogue/database.ts';
+import { followRunLogs, scanStore } from '#catalogue/live/detection.ts';
+import { readSnapshot } from '#catalogue/live/snapshot.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { doneEvent } from '#pipeline/jobs/workers/batch.ts';
+import { failedWith } from '#pipeline/jobs/workers/result.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openRunLog } from '#pipeline/store/records/run-log.ts';
 import { dumped, linkedRecords, testFolder } from './archive.ts';
 import {
   ballot,

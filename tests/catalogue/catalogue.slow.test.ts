@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { goldenFolder } from '../../fixtures/golden.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { goldenFolder } from '#fixtures/golden.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { minutebook } from '../apps/command.ts';
 import { testFolder } from './archive.ts';
 import { inventedRecord, item, keep, section } from './invented.ts';

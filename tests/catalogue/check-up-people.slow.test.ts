@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkUpOf } from '../../catalogue/check-up/check-up.ts';
-import { doubtId } from '../../catalogue/check-up/doubt-ids.ts';
-import { settlementOf } from '../../catalogue/check-up/settlement.ts';
-import { appendEdit } from '../../catalogue/links/edits/repository.ts';
+import { checkUpOf } from '#catalogue/check-up/check-up.ts';
+import { doubtId } from '#catalogue/check-up/doubt-ids.ts';
+import { settlementOf } from '#catalogue/check-up/settlement.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
 import { reading, rowsOf } from './archive.ts';
 import { archiveOf, board, listed, minutes, months, series } from './check-ups.ts';
 import { ballot, item, person, vote } from './invented.ts';

@@ -1,10 +1,10 @@
 // Invented meetings of a board, and the check-up of an archive of them.
 import path from 'node:path';
-import { checkUpOf, findDoubt } from '../../catalogue/check-up/check-up.ts';
-import { settlementOf } from '../../catalogue/check-up/settlement.ts';
-import { appendEdit } from '../../catalogue/links/edits/repository.ts';
-import { readDismissals } from '../../pipeline/store/edits/dismissals.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { checkUpOf, findDoubt } from '#catalogue/check-up/check-up.ts';
+import { settlementOf } from '#catalogue/check-up/settlement.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { reading, testFolder, updated } from './archive.ts';
 import { inventedRecord, item, person, type Said, storeOf } from './invented.ts';
 

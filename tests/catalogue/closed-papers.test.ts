@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { closedPapers } from '../../catalogue/protection/papers/closed.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { closedPapers } from '#catalogue/protection/papers/closed.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { attachment, section } from './invented.ts';
 import { agendaAt, april, links, listing, lists, march, minutesAt, paperAt } from './papers.ts';

@@ -1,5 +1,5 @@
 // The monthly meetings of an invented club.
-import type { Attendance, MinutesRecord } from '../../schemas/record.ts';
+import type { Attendance, MinutesRecord } from '#schemas/record.ts';
 import { rowsOf } from './archive.ts';
 import { inventedRecord, person, type Said } from './invented.ts';
 

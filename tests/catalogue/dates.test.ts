@@ -1,10 +1,10 @@
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { readFileName } from '../../catalogue/links/dates/file-names.ts';
-import { search } from '../../catalogue/search/search.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Meeting, MinutesRecord } from '../../schemas/record.ts';
+import { readFileName } from '#catalogue/links/dates/file-names.ts';
+import { search } from '#catalogue/search/search.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Meeting, MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { inventedRecord, inventedVersion, item, keep, section, sha256, storeOf } from './invented.ts';
 

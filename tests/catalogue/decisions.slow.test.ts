@@ -1,13 +1,13 @@
 // The list of decisions, its counts and the votes across members, against SQL that is written independently.
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { listPeople, peopleQuery } from '../../catalogue/browse/people.ts';
-import { openForReading } from '../../catalogue/database.ts';
-import { agreementOf } from '../../catalogue/decisions/agreement.ts';
-import { listDecisions, matchingDecisions } from '../../catalogue/decisions/list.ts';
-import { countKeys, decisionOrders, decisionsQuery } from '../../catalogue/decisions/options.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import type { Item } from '../../schemas/record.ts';
+import { listPeople, peopleQuery } from '#catalogue/browse/people.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { agreementOf } from '#catalogue/decisions/agreement.ts';
+import { listDecisions, matchingDecisions } from '#catalogue/decisions/list.ts';
+import { countKeys, decisionOrders, decisionsQuery } from '#catalogue/decisions/options.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import type { Item } from '#schemas/record.ts';
 import { catalogueOf, testFolder } from './archive.ts';
 import { councils, drawnMeetings, outcomes, subjects } from './decisions.ts';
 import { ballot, decision, inventedRecord, item, keep, on, person, storeOf, vote } from './invented.ts';

@@ -1,6 +1,6 @@
 // Two invented councils whose decisions are drawn from a seed, with every kind of vote, sum and absence.
 import * as fc from 'fast-check';
-import type { Ballot, Decision, Item, MinutesRecord, Vote } from '../../schemas/record.ts';
+import type { Ballot, Decision, Item, MinutesRecord, Vote } from '#schemas/record.ts';
 import { attachment, ballot, decision, inventedRecord, item, on, person, vote } from './invented.ts';
 
 export const councils = {

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { catalogueDocumentation } from '../../catalogue/documentation.ts';
-import { tables, views } from '../../catalogue/tables/tables.ts';
+import { catalogueDocumentation } from '#catalogue/documentation.ts';
+import { tables, views } from '#catalogue/tables/tables.ts';
 import { rowsOf, testFolder, updated } from './archive.ts';
 import { storeOf } from './invented.ts';
 

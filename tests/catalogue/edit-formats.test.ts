@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { itemOf, referenceToItem } from '../../catalogue/links/edits/items.ts';
-import { appendEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
-import { undoEdit } from '../../catalogue/links/edits/undo.ts';
+import { itemOf, referenceToItem } from '#catalogue/links/edits/items.ts';
+import { appendEdit, readEdits } from '#catalogue/links/edits/repository.ts';
+import { undoEdit } from '#catalogue/links/edits/undo.ts';
 import { reading } from './archive.ts';
 import { archiveOf } from './edited-archive.ts';
 import { item, on, sha256, storeOf } from './invented.ts';

@@ -1,9 +1,9 @@
 // An invented archive whose records and links a test changes.
 import path from 'node:path';
 import { expect } from 'vitest';
-import { appendEdit } from '../../catalogue/links/edits/repository.ts';
-import { type EditRequest, editFor } from '../../catalogue/links/edits/requests.ts';
-import { listSubjects } from '../../catalogue/links/edits/subjects.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { type EditRequest, editFor } from '#catalogue/links/edits/requests.ts';
+import { listSubjects } from '#catalogue/links/edits/subjects.ts';
 import { dumped, reading, testFolder, updated } from './archive.ts';
 import { inventedRecord, keep, type Said, sha256, storeOf } from './invented.ts';
 

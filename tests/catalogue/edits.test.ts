@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { appendEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
-import { undoEdit } from '../../catalogue/links/edits/undo.ts';
-import { purgeCatalogue } from '../../catalogue/purge.ts';
+import { appendEdit, readEdits } from '#catalogue/links/edits/repository.ts';
+import { undoEdit } from '#catalogue/links/edits/undo.ts';
+import { purgeCatalogue } from '#catalogue/purge.ts';
 import { dumped, rowsOf } from './archive.ts';
 import { archiveOf } from './edited-archive.ts';
 import { inventedRecord, item, person, type Said, section, storeOf } from './invented.ts';

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { documentsQuery, listDocumentPage } from '../../catalogue/browse/documents.ts';
-import { meetingOf } from '../../catalogue/browse/meeting.ts';
-import { isNamedDraft } from '../../catalogue/links/papers/names.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { documentsQuery, listDocumentPage } from '#catalogue/browse/documents.ts';
+import { meetingOf } from '#catalogue/browse/meeting.ts';
+import { isNamedDraft } from '#catalogue/links/papers/names.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { decision, inventedRecord, item, keep, person, type Said, section, storeOf } from './invented.ts';
 

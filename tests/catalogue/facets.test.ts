@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { keywordsOf } from '../../catalogue/facets/keywords.ts';
-import { mentionsOf } from '../../catalogue/facets/mentions.ts';
-import { similarItems } from '../../catalogue/facets/similar.ts';
-import { findItem } from '../../catalogue/lookup.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { searchDocument } from '../../exports/search/item-document.ts';
+import { keywordsOf } from '#catalogue/facets/keywords.ts';
+import { mentionsOf } from '#catalogue/facets/mentions.ts';
+import { similarItems } from '#catalogue/facets/similar.ts';
+import { findItem } from '#catalogue/lookup.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { searchDocument } from '#exports/search/item-document.ts';
 import { assumeProtected } from '../protected.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder } from './archive.ts';
 import { inventedRecord, item, person, section, storeOf } from './invented.ts';

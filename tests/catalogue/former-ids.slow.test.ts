@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { checkUpOf } from '../../catalogue/check-up/check-up.ts';
-import { currentBodyId, currentPersonId } from '../../catalogue/current-ids.ts';
-import { peopleNamed } from '../../catalogue/person-account.ts';
-import { bodiesNamed } from '../../catalogue/search/filters.ts';
+import { checkUpOf } from '#catalogue/check-up/check-up.ts';
+import { currentBodyId, currentPersonId } from '#catalogue/current-ids.ts';
+import { peopleNamed } from '#catalogue/person-account.ts';
+import { bodiesNamed } from '#catalogue/search/filters.ts';
 import { reading, rowsOf, updated } from './archive.ts';
 import { archiveOf } from './edited-archive.ts';
 import { item, person, type Said } from './invented.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { listPeople, peopleQuery } from '../../catalogue/browse/people.ts';
-import { personById } from '../../catalogue/browse/person.ts';
+import { listPeople, peopleQuery } from '#catalogue/browse/people.ts';
+import { personById } from '#catalogue/browse/person.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { board, lines, meeting, months } from './club.ts';
 import { ballot, item, vote } from './invented.ts';

@@ -1,11 +1,11 @@
 // Invented records with only what a test is about said, and stores that hold them.
 import { createHash } from 'node:crypto';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import type { Evidence } from '#schemas/evidence.ts';
 import type {
   Attachment,
   Attendance,
@@ -17,7 +17,7 @@ import type {
   Referral,
   Section,
   Vote,
-} from '../../schemas/record.ts';
+} from '#schemas/record.ts';
 import { answerByWording } from '../answers.ts';
 import {
   emptyAttachment,

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { dumped, testFolder, updated } from './archive.ts';
 import { inventedRecord, item, keep, section } from './invented.ts';
 import { klithedeArchive } from './klithede.ts';

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { fileGroupsQuery, listFileGroups, type Side } from '../../catalogue/browse/kinds.ts';
-import { openForReading } from '../../catalogue/database.ts';
-import { namedKind } from '../../catalogue/kinds/file-name.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { fileGroupsQuery, listFileGroups, type Side } from '#catalogue/browse/kinds.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { namedKind } from '#catalogue/kinds/file-name.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { cliFor, newFolder } from '../upgrade/frozen-store.ts';
 
 it.each([

@@ -1,6 +1,6 @@
 // A fixed seed into the archive of an invented town: three bodies over three years, with matters that wander between them.
-import { type Chance, chanceOf } from '../../fixtures/chance.ts';
-import type { Attendance, Item, MinutesRecord } from '../../schemas/record.ts';
+import { type Chance, chanceOf } from '#fixtures/chance.ts';
+import type { Attendance, Item, MinutesRecord } from '#schemas/record.ts';
 import {
   attachment,
   ballot,

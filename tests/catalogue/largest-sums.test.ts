@@ -1,8 +1,8 @@
 // Which sums are doubtful or confirmed, and how many a user must check.
 import { expect, it } from 'vitest';
-import { listLargest } from '../../catalogue/browse/largest-sums.ts';
-import { readingOf } from '../../catalogue/links/readings.ts';
-import type { Amount } from '../../schemas/record.ts';
+import { listLargest } from '#catalogue/browse/largest-sums.ts';
+import { readingOf } from '#catalogue/links/readings.ts';
+import type { Amount } from '#schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { lines } from './club.ts';
 import { decision, inventedRecord, item } from './invented.ts';

@@ -1,10 +1,10 @@
 // Every sum of a decision is in one figure of spending, or is listed as left out with its reason.
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { listLargest } from '../../catalogue/browse/largest-sums.ts';
-import { amountsQuery, listAmounts, listLeftOut, listSpending } from '../../catalogue/browse/spending.ts';
-import { amountKind } from '../../schemas/decision.ts';
-import { type Amount, type Outcome, outcome } from '../../schemas/record.ts';
+import { listLargest } from '#catalogue/browse/largest-sums.ts';
+import { amountsQuery, listAmounts, listLeftOut, listSpending } from '#catalogue/browse/spending.ts';
+import { amountKind } from '#schemas/decision.ts';
+import { type Amount, type Outcome, outcome } from '#schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { decision, inventedRecord, item } from './invented.ts';
 

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { caseThreads } from '../../catalogue/case-thread.ts';
-import { linkCases, numberKey } from '../../catalogue/links/cases.ts';
-import { findMentioned } from '../../catalogue/links/item-references.ts';
-import { peopleNamed } from '../../catalogue/person-account.ts';
+import { caseThreads } from '#catalogue/case-thread.ts';
+import { linkCases, numberKey } from '#catalogue/links/cases.ts';
+import { findMentioned } from '#catalogue/links/item-references.ts';
+import { peopleNamed } from '#catalogue/person-account.ts';
 import { linkedRecords, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { inventedRecord, person, storeOf } from './invented.ts';
 

@@ -1,7 +1,7 @@
 // In a long series every rare misreading occurs, and must not outweigh the usual reading.
 import { describe, expect, it } from 'vitest';
-import { checkUpOf } from '../../catalogue/check-up/check-up.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { checkUpOf } from '#catalogue/check-up/check-up.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { board, type Listed, lines, meeting, months, strangers, surnames } from './club.ts';
 import { ballot, decision, item, on, vote } from './invented.ts';

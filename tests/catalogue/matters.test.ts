@@ -1,9 +1,9 @@
 // Following a matter from meeting to meeting, and counting its money once.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { listOpenMatters, openMattersQuery } from '../../catalogue/browse/open-matters.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Amount, Decision, Item, MinutesRecord, Outcome } from '../../schemas/record.ts';
+import { listOpenMatters, openMattersQuery } from '#catalogue/browse/open-matters.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Amount, Decision, Item, MinutesRecord, Outcome } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { decision, inventedRecord, inventedVersion, item, keep, on, section, storeOf } from './invented.ts';
 

@@ -1,10 +1,10 @@
 // Counting measures and defeats in the list of decisions.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { listDecisions } from '../../catalogue/decisions/list.ts';
-import { decisionsQuery } from '../../catalogue/decisions/options.ts';
-import { rejectionOf } from '../../catalogue/rows/rejections.ts';
-import type { Decision, Vote } from '../../schemas/record.ts';
+import { listDecisions } from '#catalogue/decisions/list.ts';
+import { decisionsQuery } from '#catalogue/decisions/options.ts';
+import { rejectionOf } from '#catalogue/rows/rejections.ts';
+import type { Decision, Vote } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, testFolder, updated } from './archive.ts';
 import { decision, inventedRecord, item, storeOf, vote } from './invented.ts';
 

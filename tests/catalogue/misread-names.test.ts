@@ -1,8 +1,8 @@
 // Names of people, organizations and bodies that OCR has misread.
 import { describe, expect, it } from 'vitest';
-import { currentBodyId, currentPersonId } from '../../catalogue/current-ids.ts';
-import { spellingsIn } from '../../catalogue/protection/spellings.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { currentBodyId, currentPersonId } from '#catalogue/current-ids.ts';
+import { spellingsIn } from '#catalogue/protection/spellings.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { board, lines, meeting, months, strangers } from './club.ts';
 

@@ -1,6 +1,6 @@
 // Two real people with one surname, and real people whose names look like something else.
 import { describe, expect, it } from 'vitest';
-import { listPeople, peopleQuery } from '../../catalogue/browse/people.ts';
+import { listPeople, peopleQuery } from '#catalogue/browse/people.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { board, type Listed, lines, meeting, months, strangers, surnames } from './club.ts';
 import { readers } from './folders.ts';

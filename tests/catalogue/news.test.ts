@@ -1,8 +1,8 @@
 // What is new when the files of one meeting come in several deliveries.
 import { DatabaseSync } from 'node:sqlite';
 import { expect, it } from 'vitest';
-import { latestImport, newsOf } from '../../catalogue/news/news.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { latestImport, newsOf } from '#catalogue/news/news.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf } from './archive.ts';
 import { decision, inventedRecord, item, person, section } from './invented.ts';
 

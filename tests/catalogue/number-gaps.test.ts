@@ -1,9 +1,9 @@
 // The numbers of a body's meetings show which are missing.
 import { expect, it } from 'vitest';
-import { checkUpOf } from '../../catalogue/check-up/check-up.ts';
-import { missingIn } from '../../catalogue/check-up/missing/list.ts';
-import { numberGaps } from '../../catalogue/check-up/missing/numbers.ts';
-import { missingText } from '../../schemas/missing-meeting.ts';
+import { checkUpOf } from '#catalogue/check-up/check-up.ts';
+import { missingIn } from '#catalogue/check-up/missing/list.ts';
+import { numberGaps } from '#catalogue/check-up/missing/numbers.ts';
+import { missingText } from '#schemas/missing-meeting.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { board, meeting } from './club.ts';
 import { type Said, storeOf } from './invented.ts';

@@ -1,13 +1,13 @@
 // What confirms an office or a name, and how a user sets, ends or removes one.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { listPeople, peopleQuery } from '../../catalogue/browse/people.ts';
-import { appendEdit } from '../../catalogue/links/edits/repository.ts';
-import { editFor } from '../../catalogue/links/edits/requests.ts';
-import { type RosterRequest, rosterEditFor } from '../../catalogue/links/edits/roster-requests.ts';
-import { givenOrganization } from '../../catalogue/links/edits/subjects.ts';
-import { undoEdit } from '../../catalogue/links/edits/undo.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { listPeople, peopleQuery } from '#catalogue/browse/people.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { editFor } from '#catalogue/links/edits/requests.ts';
+import { type RosterRequest, rosterEditFor } from '#catalogue/links/edits/roster-requests.ts';
+import { givenOrganization } from '#catalogue/links/edits/subjects.ts';
+import { undoEdit } from '#catalogue/links/edits/undo.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, testFolder, updated } from './archive.ts';
 import { board, type Listed, lines, meeting, months } from './club.ts';
 import { decision, item, keep, on, storeOf } from './invented.ts';

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { listPeople, peopleQuery } from '../../catalogue/browse/people.ts';
-import { checkUpOf } from '../../catalogue/check-up/check-up.ts';
-import { doubtText } from '../../catalogue/check-up/wording.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { listPeople, peopleQuery } from '#catalogue/browse/people.ts';
+import { checkUpOf } from '#catalogue/check-up/check-up.ts';
+import { doubtText } from '#catalogue/check-up/wording.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, testFolder, updated } from './archive.ts';
 import { board, type Listed, lines, meeting, months } from './club.ts';
 import { ballot, decision, item, keep, on, section, storeOf, vote } from './invented.ts';

@@ -1,8 +1,8 @@
 // A folder starts as one organization, a body is a series with its members, and names are shown as people write them.
 import { describe, expect, it } from 'vitest';
-import { checkUpOf } from '../../catalogue/check-up/check-up.ts';
-import { editForDelivery } from '../../catalogue/links/edits/organization-requests.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { checkUpOf } from '#catalogue/check-up/check-up.ts';
+import { editForDelivery } from '#catalogue/links/edits/organization-requests.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { board, lines, meeting, months, strangers } from './club.ts';
 import { filed, readers, rowers } from './folders.ts';

@@ -7,12 +7,12 @@ import {
   editForAnswer,
   editForSeries,
   seriesOf,
-} from '../../catalogue/links/edits/organization-requests.ts';
-import { listProposals } from '../../catalogue/links/edits/proposals.ts';
-import { appendEdit, readEdits } from '../../catalogue/links/edits/repository.ts';
-import { undoEdit } from '../../catalogue/links/edits/undo.ts';
-import { search } from '../../catalogue/search/search.ts';
-import { saveDefaults } from '../../operations/defaults.ts';
+} from '#catalogue/links/edits/organization-requests.ts';
+import { listProposals } from '#catalogue/links/edits/proposals.ts';
+import { appendEdit, readEdits } from '#catalogue/links/edits/repository.ts';
+import { undoEdit } from '#catalogue/links/edits/undo.ts';
+import { search } from '#catalogue/search/search.ts';
+import { saveDefaults } from '#operations/defaults.ts';
 import { reading } from './archive.ts';
 import { board, lines, strangers } from './club.ts';
 import { archiveOf } from './edited-archive.ts';

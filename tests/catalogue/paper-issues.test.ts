@@ -1,7 +1,7 @@
 // The warnings that a paper keeps in the catalogue.
 import { expect, it } from 'vitest';
-import type { Issue, IssueCode } from '../../schemas/codes.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { Issue, IssueCode } from '#schemas/codes.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, rowsOf } from './archive.ts';
 import { inventedRecord } from './invented.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { spellingsIn } from '../../catalogue/protection/spellings.ts';
+import { spellingsIn } from '#catalogue/protection/spellings.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { person } from './invented.ts';
 import { agendaAt, april, march, minutesAt } from './papers.ts';

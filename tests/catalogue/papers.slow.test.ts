@@ -1,11 +1,11 @@
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { listPaperChoices, papersOf } from '../../catalogue/browse/papers.ts';
-import { type PaperRequest, paperEditFor } from '../../catalogue/links/edits/papers.ts';
-import { appendEdit } from '../../catalogue/links/edits/repository.ts';
-import { undoEdit } from '../../catalogue/links/edits/undo.ts';
-import { findDocumentNamed, findTarget } from '../../catalogue/lookup.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+import { listPaperChoices, papersOf } from '#catalogue/browse/papers.ts';
+import { type PaperRequest, paperEditFor } from '#catalogue/links/edits/papers.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { undoEdit } from '#catalogue/links/edits/undo.ts';
+import { findDocumentNamed, findTarget } from '#catalogue/lookup.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { inventedVersion, keep, sha256, storeOf } from './invented.ts';
 import { agendaAt, april, links, linksIn, listing, lists, march, minutesAt, paperAt } from './papers.ts';

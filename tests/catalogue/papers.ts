@@ -1,5 +1,5 @@
 // Invented minutes with listed attachments, and papers that lie beside them.
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, rowsOf } from './archive.ts';
 import { attachment, inventedRecord, item, person, type Said, section } from './invented.ts';
 

@@ -1,12 +1,12 @@
 // The nearest results: items that have only some of the words of a search.
 import { describe, expect, it } from 'vitest';
-import { facetsOf } from '../../catalogue/browse/facets.ts';
-import { matchingItems } from '../../catalogue/browse/matching-items.ts';
-import { resultsOf, resultsQuery } from '../../catalogue/browse/results.ts';
-import { searchLimits } from '../../catalogue/search/limits.ts';
-import { markedByCapitals, soughtWords } from '../../catalogue/search/partial-rules.ts';
-import { parseQuery } from '../../catalogue/search/query-syntax.ts';
-import { type SearchOptions, search, strictSearch } from '../../catalogue/search/search.ts';
+import { facetsOf } from '#catalogue/browse/facets.ts';
+import { matchingItems } from '#catalogue/browse/matching-items.ts';
+import { resultsOf, resultsQuery } from '#catalogue/browse/results.ts';
+import { searchLimits } from '#catalogue/search/limits.ts';
+import { markedByCapitals, soughtWords } from '#catalogue/search/partial-rules.ts';
+import { parseQuery } from '#catalogue/search/query-syntax.ts';
+import { type SearchOptions, search, strictSearch } from '#catalogue/search/search.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { inventedRecord, item, section } from './invented.ts';
 

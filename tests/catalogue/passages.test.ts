@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { allParts } from '../../catalogue/document-source.ts';
+import { allParts } from '#catalogue/document-source.ts';
 import { decision, inventedRecord, item, on, section } from './invented.ts';
 
 it('keeps a decision that was read as a heading within its item', () => {

@@ -1,12 +1,12 @@
 // One name for each payee, and totals that add up.
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { noPayee } from '../../catalogue/browse/no-payee.ts';
-import { listPayees } from '../../catalogue/browse/payees.ts';
-import { amountsQuery, listAmounts, listSpending } from '../../catalogue/browse/spending.ts';
-import { listDecisions } from '../../catalogue/decisions/list.ts';
-import { decisionsQuery } from '../../catalogue/decisions/options.ts';
-import { payeeIdOf } from '../../catalogue/links/payee-ids.ts';
+import { noPayee } from '#catalogue/browse/no-payee.ts';
+import { listPayees } from '#catalogue/browse/payees.ts';
+import { amountsQuery, listAmounts, listSpending } from '#catalogue/browse/spending.ts';
+import { listDecisions } from '#catalogue/decisions/list.ts';
+import { decisionsQuery } from '#catalogue/decisions/options.ts';
+import { payeeIdOf } from '#catalogue/links/payee-ids.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { decision, inventedRecord, item, on } from './invented.ts';
 

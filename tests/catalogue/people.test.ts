@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { Entry } from '../../catalogue/links/people/drafts.ts';
-import { linkPeople } from '../../catalogue/links/people/linking.ts';
+import type { Entry } from '#catalogue/links/people/drafts.ts';
+import { linkPeople } from '#catalogue/links/people/linking.ts';
 
 /** `2020 Anna Holm A` and so on: year of the meeting, name, party of one letter or `-`. */
 function linked(...said: readonly string[]): Record<string, string[]> {

@@ -2,10 +2,10 @@
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { personById } from '../../catalogue/browse/person.ts';
-import { findSubject, listSubjects } from '../../catalogue/links/edits/subjects.ts';
-import { peopleNamed } from '../../catalogue/person-account.ts';
-import type { Attendance, Decision, MinutesRecord } from '../../schemas/record.ts';
+import { personById } from '#catalogue/browse/person.ts';
+import { findSubject, listSubjects } from '#catalogue/links/edits/subjects.ts';
+import { peopleNamed } from '#catalogue/person-account.ts';
+import type { Attendance, Decision, MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { ballot, decision, inventedRecord, item, keep, on, person, type Said, storeOf, vote } from './invented.ts';
 

@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { Answer } from '../../catalogue/query/child.ts';
-import { ask, hasSecondStatement } from '../../catalogue/query/query.ts';
+import type { Answer } from '#catalogue/query/child.ts';
+import { ask, hasSecondStatement } from '#catalogue/query/query.ts';
 import { linkedRecords, testFolder, updated } from './archive.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readAhead } from '../../catalogue/read-ahead.ts';
+import { readAhead } from '#catalogue/read-ahead.ts';
 
 describe('reading ahead', () => {
   it('keeps the order, with so many underway', async () => {

@@ -3,10 +3,10 @@ import { statSync, utimesSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, it, onTestFinished } from 'vitest';
-import { overviewOf } from '../../catalogue/browse/overview.ts';
-import { checkUpOf, findDoubt } from '../../catalogue/check-up/check-up.ts';
-import { openReaders } from '../../catalogue/live/readers.ts';
-import { portable } from '../../catalogue/portable.ts';
+import { overviewOf } from '#catalogue/browse/overview.ts';
+import { checkUpOf, findDoubt } from '#catalogue/check-up/check-up.ts';
+import { openReaders } from '#catalogue/live/readers.ts';
+import { portable } from '#catalogue/portable.ts';
 import { linkedRecords, reading, testFolder, updated } from './archive.ts';
 import { inventedRecord, keep, storeOf } from './invented.ts';
 

@@ -1,7 +1,7 @@
 // Which sums one answer settles together.
 import { expect, it } from 'vitest';
-import { listLargest } from '../../catalogue/browse/largest-sums.ts';
-import { listRecurringSums } from '../../catalogue/browse/recurring-sums.ts';
+import { listLargest } from '#catalogue/browse/largest-sums.ts';
+import { listRecurringSums } from '#catalogue/browse/recurring-sums.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { decision, inventedRecord, item, on } from './invented.ts';
 

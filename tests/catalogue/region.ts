@@ -1,5 +1,5 @@
 // Three invented municipalities. Each has a "Byrådet", and the name of one is part of another's.
-import type { Decision, MinutesRecord } from '../../schemas/record.ts';
+import type { Decision, MinutesRecord } from '#schemas/record.ts';
 import { decided, meeting } from '../exports/site/publishing.ts';
 import { attachment, decision, on, person, section } from './invented.ts';
 

@@ -1,12 +1,12 @@
 // The kind and the subject of a row of decisions, and the measure that links its matter.
 import { describe, expect, it } from 'vitest';
-import { caseThreads } from '../../catalogue/case-thread.ts';
-import { listDecisions } from '../../catalogue/decisions/list.ts';
-import { decisionsQuery } from '../../catalogue/decisions/options.ts';
-import { ownMeasureOf } from '../../catalogue/links/measures.ts';
-import { search } from '../../catalogue/search/search.ts';
-import { searchDocument } from '../../exports/search/item-document.ts';
-import type { Decision, Item } from '../../schemas/record.ts';
+import { caseThreads } from '#catalogue/case-thread.ts';
+import { listDecisions } from '#catalogue/decisions/list.ts';
+import { decisionsQuery } from '#catalogue/decisions/options.ts';
+import { ownMeasureOf } from '#catalogue/links/measures.ts';
+import { search } from '#catalogue/search/search.ts';
+import { searchDocument } from '#exports/search/item-document.ts';
+import type { Decision, Item } from '#schemas/record.ts';
 import { catalogueOf, reading, rowsOf } from './archive.ts';
 import { decision, inventedRecord, item, section } from './invented.ts';
 

@@ -1,9 +1,9 @@
 // A user's link to an attachment outlasts a new reading of its name.
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { paperEditFor } from '../../catalogue/links/edits/papers.ts';
-import { appendEdit } from '../../catalogue/links/edits/repository.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+import { paperEditFor } from '#catalogue/links/edits/papers.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
 import { reading, testFolder, updated } from './archive.ts';
 import { inventedVersion, keep, section, storeOf } from './invented.ts';
 import { linksIn, listing, march, minutesAt, paperAt } from './papers.ts';

@@ -1,6 +1,6 @@
 // A purchase that a later decision replaces is left out of the totals, and listed as unknown.
 import { expect, it } from 'vitest';
-import type { Amount, MinutesRecord } from '../../schemas/record.ts';
+import type { Amount, MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, rowsOf } from './archive.ts';
 import { decision, inventedRecord, item, section } from './invented.ts';
 

@@ -1,14 +1,14 @@
 // The ways in which a matter comes back, the readings of a measure, and a user's word on both.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { listOpenMatters, openMattersQuery } from '../../catalogue/browse/open-matters.ts';
-import { amountsQuery, listAmounts } from '../../catalogue/browse/spending.ts';
-import { caseThreads } from '../../catalogue/case-thread.ts';
-import { matterEditFor } from '../../catalogue/links/edits/items.ts';
-import { appendEdit } from '../../catalogue/links/edits/repository.ts';
-import { undoEdit } from '../../catalogue/links/edits/undo.ts';
-import { readingOf } from '../../catalogue/links/readings.ts';
-import type { Item, MinutesRecord, Outcome } from '../../schemas/record.ts';
+import { listOpenMatters, openMattersQuery } from '#catalogue/browse/open-matters.ts';
+import { amountsQuery, listAmounts } from '#catalogue/browse/spending.ts';
+import { caseThreads } from '#catalogue/case-thread.ts';
+import { matterEditFor } from '#catalogue/links/edits/items.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { undoEdit } from '#catalogue/links/edits/undo.ts';
+import { readingOf } from '#catalogue/links/readings.ts';
+import type { Item, MinutesRecord, Outcome } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
 import { decision, inventedRecord, item, keep, on, section, storeOf } from './invented.ts';
 

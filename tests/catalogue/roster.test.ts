@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { currentPersonId } from '../../catalogue/current-ids.ts';
-import { slug } from '../../catalogue/links/names.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { currentPersonId } from '#catalogue/current-ids.ts';
+import { slug } from '#catalogue/links/names.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, reading, rowsOf } from './archive.ts';
 import { board, lines, meeting, months, surnames } from './club.ts';
 import { ballot, item, vote } from './invented.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { recordRows } from '../../catalogue/rows/record-rows.ts';
+import { recordRows } from '#catalogue/rows/record-rows.ts';
 import { attachment, ballot, decision, inventedRecord, item, on, person, section, vote } from './invented.ts';
 
 const record = inventedRecord({

@@ -1,8 +1,8 @@
 // The same money counts once, from the printed minutes of several meetings to the total.
 import { expect, it } from 'vitest';
-import { amountsQuery, listAmounts, listSpending } from '../../catalogue/browse/spending.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { amountsQuery, listAmounts, listSpending } from '#catalogue/browse/spending.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { itemMinutes } from '../facts/item-minutes.ts';
 import { catalogueOf, reading, rowsOf } from './archive.ts';
 import { inventedRecord } from './invented.ts';

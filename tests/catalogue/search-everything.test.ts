@@ -1,15 +1,15 @@
 // Search beyond titles and sections: text outside the items, operative text, suggestions, date order and compounds.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { itemRows } from '../../catalogue/browse/item-table.ts';
-import { matchingItems } from '../../catalogue/browse/matching-items.ts';
-import { resultsOf, resultsQuery } from '../../catalogue/browse/results.ts';
-import { searchResults } from '../../catalogue/citations/lists.ts';
-import { type SearchOptions, search } from '../../catalogue/search/search.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { itemRows } from '#catalogue/browse/item-table.ts';
+import { matchingItems } from '#catalogue/browse/matching-items.ts';
+import { resultsOf, resultsQuery } from '#catalogue/browse/results.ts';
+import { searchResults } from '#catalogue/citations/lists.ts';
+import { type SearchOptions, search } from '#catalogue/search/search.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { assumeProtected } from '../protected.ts';
 import { catalogueOf, dumped, reading, testFolder } from './archive.ts';

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { foldWord, tokensOf, wordsOf } from '../../catalogue/search/folding.ts';
-import { search } from '../../catalogue/search/search.ts';
-import { stemOf } from '../../catalogue/search/stems.ts';
+import { foldWord, tokensOf, wordsOf } from '#catalogue/search/folding.ts';
+import { search } from '#catalogue/search/search.ts';
+import { stemOf } from '#catalogue/search/stems.ts';
 import { reading, updated } from './archive.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { search } from '../../catalogue/search/search.ts';
+import { search } from '#catalogue/search/search.ts';
 import { reading, updated } from './archive.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 

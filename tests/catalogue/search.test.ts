@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import type { Filters } from '../../catalogue/search/filters.ts';
-import { foldingsFor, foldWord } from '../../catalogue/search/folding.ts';
-import { search } from '../../catalogue/search/search.ts';
+import type { Filters } from '#catalogue/search/filters.ts';
+import { foldingsFor, foldWord } from '#catalogue/search/folding.ts';
+import { search } from '#catalogue/search/search.ts';
 import { linkedRecords, reading, updated } from './archive.ts';
 import { decision, inventedRecord, item, section, storeOf } from './invented.ts';
 

@@ -1,7 +1,7 @@
 // The short ids in a tool's reply can be given to the other tools.
 import { expect, it } from 'vitest';
-import { withFullIds } from '../../catalogue/citations/ids.ts';
-import { type Reader, toolReply } from '../../catalogue/citations/replies.ts';
+import { withFullIds } from '#catalogue/citations/ids.ts';
+import { type Reader, toolReply } from '#catalogue/citations/replies.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { decision, inventedRecord, item, person } from './invented.ts';
 

@@ -1,6 +1,6 @@
 // What the Spending page is told: the printed line of each amount, and how many meetings are behind a figure.
 import { expect, it } from 'vitest';
-import { amountsQuery, listAmounts, listSpending } from '../../catalogue/browse/spending.ts';
+import { amountsQuery, listAmounts, listSpending } from '#catalogue/browse/spending.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { decision, inventedRecord, item, on, section } from './invented.ts';
 

@@ -2,8 +2,8 @@
 import { DatabaseSync } from 'node:sqlite';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { titleDefinitions, titleIndex } from '../../catalogue/links/title-index.ts';
-import { type Titled, titleMatch } from '../../catalogue/links/titles.ts';
+import { titleDefinitions, titleIndex } from '#catalogue/links/title-index.ts';
+import { type Titled, titleMatch } from '#catalogue/links/titles.ts';
 
 it.each([
   ['en', 'Rezoning of 41 Mill Street', 'Rezoning of 41 Mill Street (Continued from March 12, 2024)', true],

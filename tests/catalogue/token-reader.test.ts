@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { tokensOf, wordsOf } from '../../catalogue/search/folding.ts';
-import { indexedWords, variantsOf } from '../../catalogue/search/variants.ts';
+import { tokensOf, wordsOf } from '#catalogue/search/folding.ts';
+import { indexedWords, variantsOf } from '#catalogue/search/variants.ts';
 
 const pieces = [
   ...'a Road solarpowered Sønderbæk e\u0301 𝐀 😀 R D in innen s O 7 250 000'.split(' '),

@@ -1,12 +1,12 @@
 // Filtering and counting decisions and spending by topic.
 import { expect, it } from 'vitest';
-import { decisionsText } from '../../apps/cli/views/decisions-view.ts';
-import { listPayees } from '../../catalogue/browse/payees.ts';
-import { amountsQuery, listAmounts, listSpending } from '../../catalogue/browse/spending.ts';
-import { listTopicSpending } from '../../catalogue/browse/topic-spending.ts';
-import { listDecisions } from '../../catalogue/decisions/list.ts';
-import { decisionsQuery } from '../../catalogue/decisions/options.ts';
-import type { Topic } from '../../schemas/topic.ts';
+import { decisionsText } from '#apps/cli/views/decisions-view.ts';
+import { listPayees } from '#catalogue/browse/payees.ts';
+import { amountsQuery, listAmounts, listSpending } from '#catalogue/browse/spending.ts';
+import { listTopicSpending } from '#catalogue/browse/topic-spending.ts';
+import { listDecisions } from '#catalogue/decisions/list.ts';
+import { decisionsQuery } from '#catalogue/decisions/options.ts';
+import type { Topic } from '#schemas/topic.ts';
 import { catalogueOf, reading } from './archive.ts';
 import { decision, inventedRecord, item } from './invented.ts';
 

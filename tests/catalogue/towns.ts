@@ -1,6 +1,6 @@
 // Invents meetings of three towns whose few titles, numbers, measures and sums keep returning, and changes them.
-import type { Chance } from '../../fixtures/chance.ts';
-import type { Amount, MinutesRecord } from '../../schemas/record.ts';
+import type { Chance } from '#fixtures/chance.ts';
+import type { Amount, MinutesRecord } from '#schemas/record.ts';
 import { decision, earlier, inventedRecord, item, on, person, referral, section } from './invented.ts';
 
 const towns = ['City of Elm', 'City of Elm', 'City of Elm', 'City of Elm', 'Town of Oakridge', 'Borough of Ashby'];

@@ -1,9 +1,9 @@
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { parseFilter } from '../../catalogue/filter.ts';
-import { catalogueFileOf } from '../../catalogue/location.ts';
-import { search } from '../../catalogue/search/search.ts';
-import { matches } from '../../exports/selection/filter.ts';
+import { parseFilter } from '#catalogue/filter.ts';
+import { catalogueFileOf } from '#catalogue/location.ts';
+import { search } from '#catalogue/search/search.ts';
+import { matches } from '#exports/selection/filter.ts';
 import { catalogueOf, reading, testFolder } from './archive.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { documentsNamed } from '../../catalogue/lookup.ts';
-import { search } from '../../catalogue/search/search.ts';
-import { statisticsOf } from '../../catalogue/statistics.ts';
-import { otherVersions } from '../../catalogue/versions/other-versions.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { documentsNamed } from '#catalogue/lookup.ts';
+import { search } from '#catalogue/search/search.ts';
+import { statisticsOf } from '#catalogue/statistics.ts';
+import { otherVersions } from '#catalogue/versions/other-versions.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, reading, rowsOf } from './archive.ts';
 import { decision, inventedRecord, item, person, type Said, section } from './invented.ts';
 

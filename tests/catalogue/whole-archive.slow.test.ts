@@ -1,12 +1,12 @@
 // The organizations and bodies of whole archives.
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { currentPersonId } from '../../catalogue/current-ids.ts';
-import { spellingOf } from '../../catalogue/links/edits/filing.ts';
-import { appendEdit, digestOf, documentAnchor } from '../../catalogue/links/edits/repository.ts';
-import { bodiesNamed } from '../../catalogue/search/filters.ts';
-import { search } from '../../catalogue/search/search.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { currentPersonId } from '#catalogue/current-ids.ts';
+import { spellingOf } from '#catalogue/links/edits/filing.ts';
+import { appendEdit, digestOf, documentAnchor } from '#catalogue/links/edits/repository.ts';
+import { bodiesNamed } from '#catalogue/search/filters.ts';
+import { search } from '#catalogue/search/search.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { catalogueOf, reading, testFolder, updated } from './archive.ts';
 import { board, firstNames, lines, meeting, months, strangers, surnames } from './club.ts';
 import { decision, item, section, storeOf } from './invented.ts';

@@ -1,9 +1,9 @@
 // The scorers of whole archives, on rows and keys that are written out.
 import { describe, expect, it } from 'vitest';
-import { checkBusiness } from '../../evaluation/archives/business.ts';
-import type { FileKey, KeyedDecision } from '../../evaluation/archives/key.ts';
-import { checkRegister, type RegisterRow } from '../../evaluation/archives/register.ts';
-import { type Finding, type Measure, markedShare, scoreOf } from '../../evaluation/archives/scores.ts';
+import { checkBusiness } from '#evaluation/archives/business.ts';
+import type { FileKey, KeyedDecision } from '#evaluation/archives/key.ts';
+import { checkRegister, type RegisterRow } from '#evaluation/archives/register.ts';
+import { type Finding, type Measure, markedShare, scoreOf } from '#evaluation/archives/scores.ts';
 
 const pier: KeyedDecision = { words: 'repair the old pier', outcome: 'adopted', kind: 'business' };
 const row = (changes: Partial<RegisterRow> = {}): RegisterRow => ({

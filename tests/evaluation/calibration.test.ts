@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { calibrate, fitNonNegative, type Sample } from '../../evaluation/calibration/fit.ts';
-import { calibrationReport } from '../../evaluation/calibration/report.ts';
-import { calibrationTable, identityTable, probability } from '../../extractors/confidence/confidence.ts';
+import { calibrate, fitNonNegative, type Sample } from '#evaluation/calibration/fit.ts';
+import { calibrationReport } from '#evaluation/calibration/report.ts';
+import { calibrationTable, identityTable, probability } from '#extractors/confidence/confidence.ts';
 import { inventedGold } from './invented.ts';
 import { recordFromGold } from './specimen.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { compareRecord } from '../../evaluation/comparison.ts';
-import { f1, groups, overall } from '../../evaluation/tally.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { f1, groups, overall } from '#evaluation/tally.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { inventedGold } from './invented.ts';
 import { recordFromGold } from './specimen.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { compareDetails } from '../../evaluation/details.ts';
-import type { Decision } from '../../schemas/record.ts';
+import { compareDetails } from '#evaluation/details.ts';
+import type { Decision } from '#schemas/record.ts';
 import { emptyDecision } from '../empty-record.ts';
 
 it('scores the details of decisions', () => {

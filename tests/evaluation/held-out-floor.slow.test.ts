@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { compareRecord } from '../../evaluation/comparison.ts';
-import { overall, sum, type Tallies } from '../../evaluation/tally.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { extractPages, extractPagesWithoutTagger } from '../../pipeline/workers/extract-pages.ts';
-import { inventedPages } from '../../training/data/invented.ts';
-import { goldFromMarkup } from '../../training/data/markup-gold.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { overall, sum, type Tallies } from '#evaluation/tally.ts';
+import { extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { inventedPages } from '#training/data/invented.ts';
+import { goldFromMarkup } from '#training/data/markup-gold.ts';
 
 /** About three points under the measured F1, which leaves room for retraining. */
 const floor = 0.89;

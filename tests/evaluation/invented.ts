@@ -1,5 +1,5 @@
 // Invented gold of one small meeting, with every group of facts in it.
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
 
 export const inventedGold: GoldRecord = {
   file: 'meeting.pdf',

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { letterTables } from '../../evaluation/letters/tables.ts';
-import { wordsOf } from '../../evaluation/letters/word-list.ts';
+import { letterTables } from '#evaluation/letters/tables.ts';
+import { wordsOf } from '#evaluation/letters/word-list.ts';
 
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
 

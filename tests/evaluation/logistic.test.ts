@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Example, fitLogistic } from '../../evaluation/calibration/logistic.ts';
+import { type Example, fitLogistic } from '#evaluation/calibration/logistic.ts';
 
 const examples = (values: number[], right: number, wrong: number): Example[] => [
   ...Array.from({ length: right }, () => ({ values, right: true, weight: 1 })),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { agreementOf, halfOf, type LabelledPage, readLabelledPages } from '../../evaluation/page-judgements.ts';
+import { agreementOf, halfOf, type LabelledPage, readLabelledPages } from '#evaluation/page-judgements.ts';
 
 describe('agreement', () => {
   const labelled: LabelledPage[] = (['recognise', 'recognise', 'readable', 'blank'] as const).map((verdict, index) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pairUp } from '../../evaluation/pairing.ts';
+import { pairUp } from '#evaluation/pairing.ts';
 
 const closeness = (one: number, other: number): number => Math.max(0, 10 - Math.abs(one - other));
 

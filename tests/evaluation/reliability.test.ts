@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { reliability } from '../../evaluation/reliability.ts';
+import { reliability } from '#evaluation/reliability.ts';
 
 const items = (confidence: number, ...rights: boolean[]) =>
   rights.map((right) => ({ group: 'items' as const, confidence, right }));

@@ -2,10 +2,10 @@ import fs from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { readGold, recordsIn } from '../../evaluation/gold-set.ts';
-import { leaveOut, templateOf } from '../../evaluation/leave-out.ts';
-import { evaluate } from '../../evaluation/report.ts';
-import { leaveOutLines, missLines, reportLines } from '../../evaluation/report-text.ts';
+import { readGold, recordsIn } from '#evaluation/gold-set.ts';
+import { leaveOut, templateOf } from '#evaluation/leave-out.ts';
+import { evaluate } from '#evaluation/report.ts';
+import { leaveOutLines, missLines, reportLines } from '#evaluation/report-text.ts';
 import { inventedGold } from './invented.ts';
 import { recordFromGold } from './specimen.ts';
 

@@ -1,6 +1,6 @@
 // A gold record to the record a perfect extractor would make of it, for tests that then spoil it.
-import type { GoldAttachment, GoldItem, GoldRecord, GoldVote } from '../../schemas/learning/gold.ts';
-import type { Attachment, Item, Meeting, MinutesRecord, Vote } from '../../schemas/record.ts';
+import type { GoldAttachment, GoldItem, GoldRecord, GoldVote } from '#schemas/learning/gold.ts';
+import type { Attachment, Item, Meeting, MinutesRecord, Vote } from '#schemas/record.ts';
 import {
   emptyAttachment,
   emptyDecision,

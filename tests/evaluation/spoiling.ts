@@ -1,6 +1,6 @@
 // A right record to one with mistakes of every kind an extractor makes, drawn by seed.
-import type { Chance } from '../../fixtures/chance.ts';
-import { attendanceRole, attendanceStatus, type MinutesRecord, outcome } from '../../schemas/record.ts';
+import type { Chance } from '#fixtures/chance.ts';
+import { attendanceRole, attendanceStatus, type MinutesRecord, outcome } from '#schemas/record.ts';
 
 export function spoil(record: MinutesRecord, chance: Chance): MinutesRecord {
   const wording = (text: string) => spoilWording(text, chance);

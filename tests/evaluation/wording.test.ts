@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { samePerson } from '../../evaluation/person.ts';
-import { sameWords, similarityFrom, tokenF1, tokens } from '../../evaluation/wording.ts';
+import { samePerson } from '#evaluation/person.ts';
+import { sameWords, similarityFrom, tokenF1, tokens } from '#evaluation/wording.ts';
 
 describe('comparing printed text', () => {
   it('folds case, accents, ligature letters, soft hyphens and punctuation', () => {

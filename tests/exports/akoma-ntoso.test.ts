@@ -1,7 +1,7 @@
 import { XMLValidator } from 'fast-xml-parser';
 import { afterAll, describe, expect, it } from 'vitest';
-import { akomaNtosoDocument } from '../../exports/akoma-ntoso/minutes.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { akomaNtosoDocument } from '#exports/akoma-ntoso/minutes.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { openSchemaCheck } from './akoma-ntoso-schema.ts';
 import { attendee, inventedRecord, item } from './invented.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { answerNotes } from '../../exports/answer-notes.ts';
-import type { CitedAnswer } from '../../schemas/assist/answer.ts';
+import { answerNotes } from '#exports/answer-notes.ts';
+import type { CitedAnswer } from '#schemas/assist/answer.ts';
 
 const citing = (tool: string) =>
   ({

@@ -2,16 +2,16 @@
 
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { foundText } from '../../apps/cli/views/search-view.ts';
-import { amountTable } from '../../catalogue/browse/spending.ts';
-import { search } from '../../catalogue/search/search.ts';
-import { exportLimits } from '../../exports/limits.ts';
-import { moneyText } from '../../exports/money.ts';
-import { resultCells, resultLines } from '../../exports/result-lines.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { withStoredConfirmations } from '../../pipeline/store/records/confirmations.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { type Amount, type Decision, type MinutesRecord, minutesRecord, type Vote } from '../../schemas/record.ts';
+import { foundText } from '#apps/cli/views/search-view.ts';
+import { amountTable } from '#catalogue/browse/spending.ts';
+import { search } from '#catalogue/search/search.ts';
+import { exportLimits } from '#exports/limits.ts';
+import { moneyText } from '#exports/money.ts';
+import { resultCells, resultLines } from '#exports/result-lines.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { withStoredConfirmations } from '#pipeline/store/records/confirmations.ts';
+import { type Amount, type Decision, type MinutesRecord, minutesRecord, type Vote } from '#schemas/record.ts';
 import { catalogueOf, reading, rowsOf } from '../catalogue/archive.ts';
 import { ballot, decision, inventedRecord, item, on, person, section, storeOf, vote } from '../catalogue/invented.ts';
 import { documentOf } from '../extractors/typeset.ts';

@@ -1,8 +1,8 @@
 // The change feed of files that are answered as already public, or as in need of approval.
 import { expect, it } from 'vitest';
-import { openChangeFeed } from '../../exports/changes/feed.ts';
-import { changeAnswer } from '../../pipeline/store/edits/publication-answers.ts';
-import type { PublicationAnswer } from '../../schemas/edits/publication-answer.ts';
+import { openChangeFeed } from '#exports/changes/feed.ts';
+import { changeAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { draft, openArchive } from '../operations/archive.ts';
 
 async function following(answer: PublicationAnswer, lines = draft) {

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { itemHashes } from '../../exports/changes/content-hash.ts';
-import type { Change } from '../../exports/changes/entry.ts';
-import { openChangeFeed } from '../../exports/changes/feed.ts';
-import { exportLimits } from '../../exports/limits.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { recordHash } from '../../pipeline/store/records/content-hash.ts';
-import { currentRecords, storedRecord } from '../../pipeline/store/records/repository.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { itemHashes } from '#exports/changes/content-hash.ts';
+import type { Change } from '#exports/changes/entry.ts';
+import { openChangeFeed } from '#exports/changes/feed.ts';
+import { exportLimits } from '#exports/limits.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { recordHash } from '#pipeline/store/records/content-hash.ts';
+import { currentRecords, storedRecord } from '#pipeline/store/records/repository.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { idOf, inventedRecord, item, keep, storeOf, version } from './invented.ts';
 
 const newer = '0.0.1-invented';

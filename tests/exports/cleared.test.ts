@@ -1,6 +1,6 @@
 // Exports that take cleared documents only.
 import { afterAll, expect, it } from 'vitest';
-import type { Review } from '../../schemas/record.ts';
+import type { Review } from '#schemas/record.ts';
 import { everyWord, exported, publicFormats, removeFolders } from './exporting.ts';
 import { idOf, inventedRecord, item, keep, storeOf } from './invented.ts';
 

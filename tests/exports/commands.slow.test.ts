@@ -4,7 +4,7 @@ import path from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import { end, fillFolder, hashesBelow, minutebook, start, until } from '../apps/command.ts';
 
 const documents = 6;

@@ -1,7 +1,7 @@
 import { parse } from 'csv-parse/sync';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { csvLine, csvLineFor, textOfCell } from '../../exports/csv/csv.ts';
+import { csvLine, csvLineFor, textOfCell } from '#exports/csv/csv.ts';
 
 describe('a cell of CSV', () => {
   it.each([

@@ -1,13 +1,13 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { itemText } from '../../apps/cli/views/item-view.ts';
-import { akomaNtosoDocument } from '../../exports/akoma-ntoso/minutes.ts';
-import { oparlDocument } from '../../exports/oparl/document.ts';
-import { popoloDocument } from '../../exports/popolo/document.ts';
-import { searchDocument } from '../../exports/search/item-document.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { differencesBetween } from '../../pipeline/reextract/differences.ts';
-import { type Decision, type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+import { itemText } from '#apps/cli/views/item-view.ts';
+import { akomaNtosoDocument } from '#exports/akoma-ntoso/minutes.ts';
+import { oparlDocument } from '#exports/oparl/document.ts';
+import { popoloDocument } from '#exports/popolo/document.ts';
+import { searchDocument } from '#exports/search/item-document.ts';
+import { differencesBetween } from '#pipeline/jobs/reextract/differences.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { type Decision, type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import { emptyItem, emptyPerson } from '../empty-record.ts';
 import { decision, evidence, inventedRecord } from './invented.ts';
 

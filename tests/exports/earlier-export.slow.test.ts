@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { exportStore } from '../../exports/export.ts';
-import { exportFormats } from '../../exports/formats.ts';
-import { exportWorkbookFile } from '../../exports/office/workbook-file.ts';
-import type { Selection } from '../../exports/selection/documents.ts';
+import { exportStore } from '#exports/export.ts';
+import { exportFormats } from '#exports/formats.ts';
+import { exportWorkbookFile } from '#exports/office/workbook-file.ts';
+import type { Selection } from '#exports/selection/documents.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { withBoundary } from '../protected.ts';
 import { emptyFolder, newCatalogue, removeFolders, selection } from './exporting.ts';

@@ -3,12 +3,12 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { type ExportSummary, exportStore } from '../../exports/export.ts';
-import type { ExportSettings } from '../../exports/format.ts';
-import { exportFormats } from '../../exports/formats.ts';
-import type { Selection } from '../../exports/selection/documents.ts';
-import { everything } from '../../exports/selection/filter.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { type ExportSummary, exportStore } from '#exports/export.ts';
+import type { ExportSettings } from '#exports/format.ts';
+import { exportFormats } from '#exports/formats.ts';
+import type { Selection } from '#exports/selection/documents.ts';
+import { everything } from '#exports/selection/filter.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { withBoundary } from '../protected.ts';
 
 export const selection: Selection = { filter: everything, onlyPublic: false, since: null };

@@ -1,8 +1,8 @@
 // A search feed has the kinds and totals that the lists of decisions and spending have.
 import { afterAll, expect, it } from 'vitest';
-import type { SearchDocument } from '../../exports/search/item-document.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { Decision, Item, MinutesRecord } from '../../schemas/record.ts';
+import type { SearchDocument } from '#exports/search/item-document.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Decision, Item, MinutesRecord } from '#schemas/record.ts';
 import { decision, inventedRecord, item, section, storeOf, vote } from '../catalogue/invented.ts';
 import { exported, removeFolders } from './exporting.ts';
 

@@ -1,12 +1,12 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { openChangeFeed } from '../../exports/changes/feed.ts';
-import { exportLimits } from '../../exports/limits.ts';
-import { settings } from '../../exports/meilisearch/meilisearch.ts';
-import { meetingFields, searchDocument } from '../../exports/search/item-document.ts';
-import { collectionSchema } from '../../exports/typesense/typesense.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { openChangeFeed } from '#exports/changes/feed.ts';
+import { exportLimits } from '#exports/limits.ts';
+import { settings } from '#exports/meilisearch/meilisearch.ts';
+import { meetingFields, searchDocument } from '#exports/search/item-document.ts';
+import { collectionSchema } from '#exports/typesense/typesense.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { exported, removeFolders } from './exporting.ts';
 import { decision, idOf, inventedRecord, item, keep, storeOf, version } from './invented.ts';
 

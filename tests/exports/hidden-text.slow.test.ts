@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { hiddenSentences, hiddenText } from '../../fixtures/hostile/hidden.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
+import { hiddenSentences, hiddenText } from '#fixtures/hostile/hidden.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { minutebook } from '../apps/command.ts';
 import { emptyFolder, everyWord, exported, publicFormats, removeFolders } from './exporting.ts';
 

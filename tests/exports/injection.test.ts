@@ -3,7 +3,7 @@ import { parse } from 'csv-parse/sync';
 import { XmlDocument } from 'libxml2-wasm';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, describe, expect, it } from 'vitest';
-import { textOfCell } from '../../exports/csv/csv.ts';
+import { textOfCell } from '#exports/csv/csv.ts';
 import { parquetRows } from './duck.ts';
 import { type Exported, exported, publicFormats, removeFolders } from './exporting.ts';
 import { attachment, attendee, decision, inventedRecord, item, storeOf, vote } from './invented.ts';

@@ -1,10 +1,10 @@
 // Invented records with something in every field, and stores that hold them.
 import { createHash } from 'node:crypto';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { canonicalJson } from '../../pipeline/store/records/canonical-json.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { canonicalJson } from '#pipeline/store/records/canonical-json.ts';
+import type { Evidence } from '#schemas/evidence.ts';
 import {
   type Attachment,
   type Attendance,
@@ -13,7 +13,7 @@ import {
   type MinutesRecord,
   minutesRecord,
   type Vote,
-} from '../../schemas/record.ts';
+} from '#schemas/record.ts';
 import { emptyAttachment, emptyDecision, emptyItem, emptyPerson } from '../empty-record.ts';
 import { sampleRecord } from '../pipeline/samples.ts';
 

@@ -2,7 +2,7 @@
 import { parse } from 'csv-parse/sync';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it } from 'vitest';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { decision, inventedRecord, item, keep, person, storeOf } from '../catalogue/invented.ts';
 import { withBoundary } from '../protected.ts';
 import { parquetRows } from './duck.ts';

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { exportStore } from '../../exports/export.ts';
-import type { ExportFormat } from '../../exports/format.ts';
-import { openOutFolder } from '../../exports/output/out-folder.ts';
+import { exportStore } from '#exports/export.ts';
+import type { ExportFormat } from '#exports/format.ts';
+import { openOutFolder } from '#exports/output/out-folder.ts';
 import { withBoundary } from '../protected.ts';
 import { emptyFolder, exported, removeFolders, selection } from './exporting.ts';
 import { inventedRecord, storeOf } from './invented.ts';

@@ -1,10 +1,10 @@
 // A paper in a search feed has the date, body and item of its meeting, as far as the audience may see them.
 import { afterAll, expect, it } from 'vitest';
-import { localBoundary } from '../../catalogue/protection/local.ts';
-import { openChangeFeed } from '../../exports/changes/feed.ts';
-import { pushChanges } from '../../exports/push/push.ts';
-import type { SearchIndex } from '../../exports/push/search-index.ts';
-import type { FeedDocument } from '../../exports/search/feed.ts';
+import { localBoundary } from '#catalogue/protection/local.ts';
+import { openChangeFeed } from '#exports/changes/feed.ts';
+import { pushChanges } from '#exports/push/push.ts';
+import type { SearchIndex } from '#exports/push/search-index.ts';
+import type { FeedDocument } from '#exports/search/feed.ts';
 import { attachment, decision, inventedRecord, item, keep, person, section, storeOf } from '../catalogue/invented.ts';
 import { exported, newCatalogue, removeFolders } from './exporting.ts';
 import { review } from './site/publishing.ts';

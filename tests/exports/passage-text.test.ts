@@ -1,12 +1,12 @@
 // The text and headings of passages where a record or a page is irregular.
 import { describe, expect, it } from 'vitest';
-import { passageDocuments } from '../../exports/passages/passage-document.ts';
-import { writeCanonical } from '../../extractors/layout/canonical.ts';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import { blackOut } from '../../extractors/privacy/masks/black-out.ts';
-import { lettersOf, occurrencesIn } from '../../extractors/privacy/masks/occurrences.ts';
-import type { Item } from '../../schemas/record.ts';
+import { passageDocuments } from '#exports/passages/passage-document.ts';
+import { writeCanonical } from '#extractors/layout/canonical.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { blackOut } from '#extractors/privacy/masks/black-out.ts';
+import { lettersOf, occurrencesIn } from '#extractors/privacy/masks/occurrences.ts';
+import type { Item } from '#schemas/record.ts';
 import { inventedRecord, item, on, section } from '../catalogue/invented.ts';
 import { documentOf } from '../extractors/typeset.ts';
 

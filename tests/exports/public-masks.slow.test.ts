@@ -2,14 +2,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { openRoster } from '../../exports/popolo/roster.ts';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import { lettersOf, occurrencesIn } from '../../extractors/privacy/masks/occurrences.ts';
-import { goldenFolder } from '../../fixtures/golden.ts';
-import { openReaderPool } from '../../pipeline/formats/pdf-reader/pool.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { minutesRecord } from '../../schemas/record.ts';
+import { openRoster } from '#exports/popolo/roster.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { lettersOf, occurrencesIn } from '#extractors/privacy/masks/occurrences.ts';
+import { goldenFolder } from '#fixtures/golden.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import { everyWord, exported, publicFormats, removeFolders } from './exporting.ts';
 import { storeOf, version } from './invented.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { issueOf } from '../../extractors/assemble/issues.ts';
-import { publicView } from '../../pipeline/public/view.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { inventedRecord, item } from './invented.ts';
 
 it('keeps the name of an ignored transcription from the public', () => {

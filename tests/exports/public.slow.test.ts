@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
-import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import { everyWord, exported, publicFormats, removeFolders } from './exporting.ts';
 import { attachment, attendee, decision, idOf, inventedRecord, item, storeOf, vote } from './invented.ts';
 

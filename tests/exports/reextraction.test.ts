@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { differencesBetween } from '../../pipeline/reextract/differences.ts';
-import { paired } from '../../pipeline/reextract/pairing.ts';
-import type { Item, MinutesRecord } from '../../schemas/record.ts';
+import { differencesBetween } from '#pipeline/jobs/reextract/differences.ts';
+import { paired } from '#pipeline/jobs/reextract/pairing.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { attendee, decision, evidence, inventedRecord, item } from './invented.ts';
 
 const full = inventedRecord('full');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { rejectionText } from '../../exports/decisions/facts.ts';
+import { rejectionText } from '#exports/decisions/facts.ts';
 
 it.each([
   [false, 'Decided to refuse'],

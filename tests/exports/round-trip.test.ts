@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { akomaNtosoDocument } from '../../exports/akoma-ntoso/minutes.ts';
-import { oparlDocument } from '../../exports/oparl/document.ts';
-import { popoloDocument } from '../../exports/popolo/document.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { akomaNtosoDocument } from '#exports/akoma-ntoso/minutes.ts';
+import { oparlDocument } from '#exports/oparl/document.ts';
+import { popoloDocument } from '#exports/popolo/document.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { attachment, attendee, decision, inventedRecord, item, vote } from './invented.ts';
 import { fromAkomaNtoso } from './round-trip/akoma-ntoso.ts';
 import { factsOf, factsOfRecord, kindOf, type ReadBack } from './round-trip/facts.ts';

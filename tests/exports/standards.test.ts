@@ -1,7 +1,7 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { meetingEnd, meetingStart } from '../../exports/date-time.ts';
-import { popoloDocument } from '../../exports/popolo/document.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+import { meetingEnd, meetingStart } from '#exports/date-time.ts';
+import { popoloDocument } from '#exports/popolo/document.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
 import { agendaAt, march, minutesAt } from '../catalogue/papers.ts';
 import { exported, removeFolders } from './exporting.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';

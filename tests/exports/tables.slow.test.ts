@@ -1,12 +1,12 @@
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterAll, describe, expect, it } from 'vitest';
-import { recordRows } from '../../catalogue/rows/record-rows.ts';
-import { linkTables } from '../../catalogue/tables/tables.ts';
-import { textOfCell } from '../../exports/csv/csv.ts';
-import { exportLimits } from '../../exports/limits.ts';
-import { exportedTables } from '../../exports/tabular/selected-tables.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { recordRows } from '#catalogue/rows/record-rows.ts';
+import { linkTables } from '#catalogue/tables/tables.ts';
+import { textOfCell } from '#exports/csv/csv.ts';
+import { exportLimits } from '#exports/limits.ts';
+import { exportedTables } from '#exports/tabular/selected-tables.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { parquetRows, strictCsvRows } from './duck.ts';
 import { exported, removeFolders } from './exporting.ts';
 import { decision, inventedRecord, item, storeOf, version } from './invented.ts';

@@ -2,10 +2,10 @@
 import path from 'node:path';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it } from 'vitest';
-import { amountTable } from '../../catalogue/browse/spending.ts';
-import { openForReading } from '../../catalogue/database.ts';
-import { indexDefinition } from '../../exports/opensearch/index-template.ts';
-import { searchDocument } from '../../exports/search/item-document.ts';
+import { amountTable } from '#catalogue/browse/spending.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { indexDefinition } from '#exports/opensearch/index-template.ts';
+import { searchDocument } from '#exports/search/item-document.ts';
 import { catalogueOf } from '../catalogue/archive.ts';
 import { decision, inventedRecord, item, on, storeOf } from '../catalogue/invented.ts';
 import { exported, removeFolders } from './exporting.ts';

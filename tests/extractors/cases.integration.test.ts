@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openPageReader } from '../../evaluation/read-pages.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { openPageReader } from '#evaluation/read-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 import { shared, whereShared } from '../shared.ts';
 
 const cases = path.join(shared, 'cases');

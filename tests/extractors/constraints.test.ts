@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { type DecisionAnnotation, rejectOthers } from '../../extractors/annotations/annotation.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import { explainMeeting } from '../../extractors/explain/explain.ts';
-import { type Constraints, constrained } from '../../extractors/resolve/constraints.ts';
-import { extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import { recordOf } from '../../training/cross-validation.ts';
+import { type DecisionAnnotation, rejectOthers } from '#extractors/annotations/annotation.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { explainMeeting } from '#extractors/explain/explain.ts';
+import { type Constraints, constrained } from '#extractors/resolve/constraints.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { recordOf } from '#training/cross-validation.ts';
 import { documentOf } from './typeset.ts';
 
 const [roof, fence] = ['The roof is repaired.', 'The fence can wait.'];

@@ -1,11 +1,11 @@
 // The candidates are written out here, so that nothing depends on the weights.
 import { describe, expect, it } from 'vitest';
-import { type Annotation, rejectOthers } from '../../extractors/annotations/annotation.ts';
-import { explainMeeting } from '../../extractors/explain/explain.ts';
-import { quote } from '../../extractors/explain/quote.ts';
-import type { Candidate } from '../../extractors/tagger/decode/candidates.ts';
-import { attributes } from '../../extractors/tagger/labels.ts';
-import { extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
+import { type Annotation, rejectOthers } from '#extractors/annotations/annotation.ts';
+import { explainMeeting } from '#extractors/explain/explain.ts';
+import { quote } from '#extractors/explain/quote.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from './typeset.ts';
 
 const rules = await extractRuleFacts(

@@ -1,7 +1,7 @@
 // Items and decisions that are printed as forms and as table rows, with the tagger.
 import { describe, expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { Rule } from '../../schemas/pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Rule } from '#schemas/pages.ts';
 import { emptyInfo } from '../empty-record.ts';
 import { type Placed, pageOf } from './layout/placed.ts';
 

@@ -1,8 +1,8 @@
 // The sample that the project began with comes out exactly: its decision runs over a page break and a running header.
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { openReaderPool } from '../../pipeline/formats/pdf-reader/pool.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
 import { shared, whereShared } from '../shared.ts';
 
 const sample = path.join(shared, 'corpus', 'dev', 'da', 'norddjurs-direktionen-2022.pdf');

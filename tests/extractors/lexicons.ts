@@ -1,5 +1,5 @@
-import { lexicons } from '../../extractors/languages/languages.ts';
-import type { Lexicon } from '../../extractors/languages/lexicon.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
 
 export type Code = 'da' | 'en' | 'no' | 'sv' | 'de' | 'fi' | 'fr' | 'nl' | 'es' | 'pt';
 

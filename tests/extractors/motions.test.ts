@@ -1,12 +1,12 @@
 // Follows tables of events through motions/, without the tagger or any reader.
 import { describe, expect, it } from 'vitest';
-import type { VoteAnnotation } from '../../extractors/annotations/annotation.ts';
-import type { Fate } from '../../extractors/annotations/matter.ts';
-import type { Rank } from '../../extractors/parse/decisions/main-motions.ts';
-import type { Event } from '../../extractors/resolve/decisions/motions/events.ts';
-import { followMotions } from '../../extractors/resolve/decisions/motions/follow.ts';
-import { fateOf, type Motion } from '../../extractors/resolve/decisions/motions/motion.ts';
-import type { Span } from '../../extractors/text/span.ts';
+import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import type { Fate } from '#extractors/annotations/matter.ts';
+import type { Rank } from '#extractors/parse/decisions/main-motions.ts';
+import type { Event } from '#extractors/resolve/decisions/motions/events.ts';
+import { followMotions } from '#extractors/resolve/decisions/motions/follow.ts';
+import { fateOf, type Motion } from '#extractors/resolve/decisions/motions/motion.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { englishText, segmentedText } from './segmented-text.ts';
 
 /** A sentence, and the event that it is once its place is known. */

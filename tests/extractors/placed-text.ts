@@ -1,5 +1,5 @@
 // Typesets text at given positions on A4 pages. A character is half an em wide.
-import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
+import type { PageModel, ReadDocument } from '#schemas/pages.ts';
 import { emptyInfo, emptyPageModel } from '../empty-record.ts';
 
 export interface Placed {

@@ -1,5 +1,5 @@
 // A typeset document → the same as if its words had been recognised, each with a confidence.
-import type { ReadDocument } from '../../schemas/pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 
 /** `confidence` 0..1 for every word; words of `doubted`, as they are printed, get `doubt`. */
 export function recognised(

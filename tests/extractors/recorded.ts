@@ -1,5 +1,5 @@
 // Extracts a whole record from short synthetic minutes in any language.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import type { Code } from './lexicons.ts';
 import { documentOf } from './typeset.ts';
 

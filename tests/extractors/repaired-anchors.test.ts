@@ -1,8 +1,8 @@
 // Corrections and masks that were made on garbled text find their words once these are repaired.
 import { expect, it } from 'vitest';
-import { anchorOf, resolveAnchor } from '../../extractors/annotations/anchor.ts';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import type { PageModel } from '../../schemas/pages.ts';
+import { anchorOf, resolveAnchor } from '#extractors/annotations/anchor.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { documentOf } from './typeset.ts';
 
 function found(quote: string, change: Partial<PageModel> = {}): string | null {

@@ -1,13 +1,13 @@
 // Reads every fact of a record back from the canonical text by its evidence, and lists those that do not agree.
 
-import { findAllDates } from '../../extractors/languages/dates/old-dates.ts';
-import { inDayPart } from '../../extractors/languages/dates/old-times.ts';
-import { lexicons } from '../../extractors/languages/languages.ts';
-import { calendarOf, findDates } from '../../extractors/text/dates.ts';
-import { fold } from '../../extractors/text/folding.ts';
-import { findTimes, parseTime } from '../../extractors/text/times.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { findAllDates } from '#extractors/languages/dates/old-dates.ts';
+import { inDayPart } from '#extractors/languages/dates/old-times.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { calendarOf, findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findTimes, parseTime } from '#extractors/text/times.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 const plain = (text: string) => text.replaceAll(/\s+/gu, ' ').trim();
 

@@ -1,10 +1,10 @@
 // Lines of plain text → the segmented document the fact extractors read.
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import { prepareText } from '../../extractors/outline/prepared-text.ts';
-import { segment } from '../../extractors/outline/segment.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
-import type { Evidence } from '../../schemas/evidence.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { prepareText } from '#extractors/outline/prepared-text.ts';
+import { segment } from '#extractors/outline/segment.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Evidence } from '#schemas/evidence.ts';
 import { documentOf } from './typeset.ts';
 
 /** Given pages of lines as `documentOf` takes them, lays out and segments them. */

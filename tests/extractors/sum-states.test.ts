@@ -1,9 +1,9 @@
 // The state of each sum of money, as `--explain` shows it and as a record stores it.
 import { expect, it } from 'vitest';
-import { isUnknownAmount } from '../../catalogue/rows/unknown-amounts.ts';
-import { annotateFound } from '../../extractors/annotators/annotators.ts';
-import { explainMeeting } from '../../extractors/explain/explain.ts';
-import { extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
+import { isUnknownAmount } from '#catalogue/rows/unknown-amounts.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { explainMeeting } from '#extractors/explain/explain.ts';
+import { extractWithCandidates } from '#pipeline/jobs/workers/extract-pages.ts';
 import { itemMinutes } from '../facts/item-minutes.ts';
 
 const text = [

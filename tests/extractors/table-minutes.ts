@@ -1,5 +1,5 @@
 // Typesets short minutes around one table of attendance or votes, with page breaks before any of its rows.
-import type { ReadDocument, Rule } from '../../schemas/pages.ts';
+import type { ReadDocument, Rule } from '#schemas/pages.ts';
 import { column, type Placed, placedDocument, widthOf } from './placed-text.ts';
 
 export const wordings = {

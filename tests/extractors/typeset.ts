@@ -1,5 +1,5 @@
 // Typesets plain text as a read document: one string a line, one character six points wide; `!` at its start sets it bold.
-import type { PageModel, ReadDocument, Word } from '../../schemas/pages.ts';
+import type { PageModel, ReadDocument, Word } from '#schemas/pages.ts';
 import { emptyInfo, emptyPageModel } from '../empty-record.ts';
 
 const advance = 6;

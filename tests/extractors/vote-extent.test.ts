@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Vote, VoteContext } from '../../extractors/resolve/votes/context.ts';
-import { oneVotePerMotion } from '../../extractors/resolve/votes/extent.ts';
-import { extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
+import type { Vote, VoteContext } from '#extractors/resolve/votes/context.ts';
+import { oneVotePerMotion } from '#extractors/resolve/votes/extent.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
 import { itemMinutes } from '../facts/item-minutes.ts';
 
 it.each([

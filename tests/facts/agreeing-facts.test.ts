@@ -1,7 +1,7 @@
 // Facts that check each other: what has one possible reading is corrected, and the rest is marked.
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
 import { asAttendance, belowHeader, reader } from './minutes-frames.ts';

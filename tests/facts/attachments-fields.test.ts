@@ -1,6 +1,6 @@
 // The numbers, references, access and pages of attachments.
-import type { ReadDocument } from '../../schemas/pages.ts';
-import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import type { Attachment, MinutesRecord } from '#schemas/record.ts';
 import { asItems, inFirstItem, reader, type Template } from './minutes-frames.ts';
 import { attachments, fields, list, outline } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';

@@ -1,5 +1,5 @@
 // What the rows of attachment lists share is a field, and the rest of each is its whole title.
-import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
+import type { Attachment, MinutesRecord } from '#schemas/record.ts';
 import { asItems, inFirstItem, reader, type Template } from './minutes-frames.ts';
 import { attachments, list } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';

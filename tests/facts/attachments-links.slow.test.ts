@@ -1,11 +1,12 @@
 // Attachments that are links to files, that continue on another page, or that are only running text.
-import { readTypesetPdf } from '../../pipeline/formats/pdf-reader/typeset-reading.ts';
-import { formattedPages } from '../../pipeline/formats/sandboxed/formatted/pages.ts';
-import { parseFormatted } from '../../pipeline/formats/sandboxed/formatted/read.ts';
-import { textPdf } from '../../pipeline/formats/sandboxed/text-pdf.ts';
-import { readLimits } from '../../pipeline/limits.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { PageModel, ReadDocument } from '../../schemas/pages.ts';
+
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { readTypesetPdf } from '#pipeline/readers/formats/pdf-reader/typeset-reading.ts';
+import { formattedPages } from '#pipeline/readers/formats/sandboxed/formatted/pages.ts';
+import { parseFormatted } from '#pipeline/readers/formats/sandboxed/formatted/read.ts';
+import { textPdf } from '#pipeline/readers/formats/sandboxed/text-pdf.ts';
+import { readLimits } from '#pipeline/system/limits.ts';
+import type { PageModel, ReadDocument } from '#schemas/pages.ts';
 import { emptyInfo } from '../empty-record.ts';
 import { type Lines, pageOf } from '../extractors/layout/placed.ts';
 import { docx, fieldMark, paragraph, run } from '../pipeline/formats/documents.ts';

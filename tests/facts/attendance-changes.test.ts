@@ -1,5 +1,5 @@
 // Arrivals, departures and recusals, who was present for an item, and the quorum.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { asAttendance, belowHeader, type FrameName, reader, type Template } from './minutes-frames.ts';
 import { fields, list, nameOf, words } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';

@@ -1,5 +1,5 @@
 // The forms of names, and what is printed with them.
-import type { Attendance, MinutesRecord } from '../../schemas/record.ts';
+import type { Attendance, MinutesRecord } from '#schemas/record.ts';
 import { asAttendance, type FrameName, reader, type Template } from './minutes-frames.ts';
 import { fields, list, names, statuses } from './record-summaries.ts';
 import { type Miss, miss, rows, testFacts } from './table.ts';

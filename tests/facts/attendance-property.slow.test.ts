@@ -1,8 +1,8 @@
 // Writes attendance lists in each language and in varied layouts, and reads them back through the whole product.
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { installedNetwork, type Network } from '../../pipeline/tagger/network.ts';
-import { extractPages, extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages, extractWithCandidates } from '#pipeline/jobs/workers/extract-pages.ts';
+import { installedNetwork, type Network } from '#pipeline/stages/tagger/network.ts';
 import { asAttendance, type FrameName, typesetIn } from './minutes-frames.ts';
 import { statuses } from './record-summaries.ts';
 

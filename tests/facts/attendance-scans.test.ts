@@ -1,5 +1,5 @@
 // Attendance and names in typescripts, as OCR reads them.
-import type { ReadDocument } from '../../schemas/pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { asAttendance, reader, whole } from './minutes-frames.ts';
 import { fields, people } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';

@@ -1,5 +1,5 @@
 // Who was there for each of six items, after arrivals, departures, returns and recusals.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { belowHeader, type FrameName, reader } from './minutes-frames.ts';
 import { type Case, testFacts } from './table.ts';
 

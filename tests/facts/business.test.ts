@@ -1,7 +1,7 @@
 // A row of decisions says what was decided, once, and by whom it was moved.
 import { describe, expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { inventedPages } from '../../training/data/invented.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { inventedPages } from '#training/data/invented.ts';
 
 const head = [
   '# Eastby Town Council',

@@ -1,9 +1,9 @@
 // Adds an invented history, with its own absentees, votes, dissent and decisions, to an item of invented minutes.
-import { hull, spansIn } from '../../extractors/annotations/spans.ts';
-import { type Chance, chanceOf } from '../../fixtures/chance.ts';
-import { parseSource } from '../../training/data/markup.ts';
-import { randomStyle } from '../../training/data/styles.ts';
-import { typeset } from '../../training/data/typeset.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { type Chance, chanceOf } from '#fixtures/chance.ts';
+import { parseSource } from '#training/data/markup.ts';
+import { randomStyle } from '#training/data/styles.ts';
+import { typeset } from '#training/data/typeset.ts';
 
 /** Label, two bodies, word for an item, label of absentees, vote, label of a decision, result, dissent. */
 export const wordings: Record<string, string> = {

@@ -1,19 +1,19 @@
 // Minutes from an agenda system: series of matters, consent lists, and the outcome of each motion.
 import { describe, expect, it } from 'vitest';
-import { withoutConsentEntries } from '../../evaluation/consent-entries.ts';
-import { annotateFound } from '../../extractors/annotators/annotators.ts';
-import { explainMeeting } from '../../extractors/explain/explain.ts';
-import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { exampleOf } from '../../learning/profile/example.ts';
-import { train } from '../../learning/profile/train.ts';
+import { withoutConsentEntries } from '#evaluation/consent-entries.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { explainMeeting } from '#extractors/explain/explain.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { exampleOf } from '#learning/profile/example.ts';
+import { train } from '#learning/profile/train.ts';
 import {
   extractPages,
   extractPagesWithoutTagger,
   extractRuleFacts,
   extractWithCandidates,
-} from '../../pipeline/workers/extract-pages.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+} from '#pipeline/jobs/workers/extract-pages.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { openLines } from '../pipeline/corrections/meeting.ts';

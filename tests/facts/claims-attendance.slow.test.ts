@@ -1,5 +1,5 @@
 // An absence, a presence or an office needs words of its own on the page.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { asAttendance, asItems, type FrameName, reader } from './minutes-frames.ts';
 import { list, people } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';

@@ -1,5 +1,5 @@
 // A sentence above the business outweighs a list of members, and gives way to a list of those present.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { asAttendance, asItems, type FrameName, reader } from './minutes-frames.ts';
 import { list } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';

@@ -1,5 +1,5 @@
 // A rejection or a dissent needs words of its own on the page.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { asItems, type FrameName, reader } from './minutes-frames.ts';
 import { list } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';

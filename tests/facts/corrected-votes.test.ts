@@ -1,8 +1,8 @@
 // An outcome follows a reviewer's change to the vote on which it rested, and no other.
 import { expect, it } from 'vitest';
-import { anchorEdits } from '../../pipeline/review/corrections/changes.ts';
-import { extractPages, segmentPages } from '../../pipeline/workers/extract-pages.ts';
-import type { Edit } from '../../schemas/edits/correction.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractPages, segmentPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
 import { itemMinutes } from './item-minutes.ts';
 
 /** The outcomes from item 2 on, before and after the edits. */

@@ -1,6 +1,6 @@
 // Facts that contradict each other: the list of attendance and a sentence, and a count and its names.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
 import { rows, testFacts } from './table.ts';

@@ -1,6 +1,6 @@
 // Reads short minutes, and gives what each of their items decides.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { asItems, type FrameName, typesetIn } from './minutes-frames.ts';
 import { list, words } from './record-summaries.ts';
 import type { Case } from './table.ts';

@@ -1,5 +1,5 @@
 // Each decision is business, a step or procedure.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
 import { type Case, testFacts } from './table.ts';

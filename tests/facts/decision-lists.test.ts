@@ -1,7 +1,8 @@
 // Minutes that are only a list of decisions, and decisions that follow each other without titles.
-import { nextInput } from '../../pipeline/edits/metadata/supply.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { DocumentInput } from '../../schemas/edits/input.ts';
+
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { nextInput } from '#pipeline/stages/edits/metadata/supply.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { rows, testFacts } from './table.ts';
 

@@ -1,8 +1,8 @@
 // A decision is doubtful if it may be none or may have another outcome, whatever its confidence.
 import { expect, it } from 'vitest';
-import { uncertainFacts } from '../../catalogue/uncertainty.ts';
-import { extractPages, extractPagesWithoutTagger } from '../../pipeline/workers/extract-pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { decision, inventedRecord, item } from '../catalogue/invented.ts';
 import { openLines } from '../pipeline/corrections/meeting.ts';
 import { inFirstItem, typesetIn } from './minutes-frames.ts';

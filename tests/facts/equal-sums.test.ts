@@ -1,5 +1,5 @@
 // Equal sums under one item, from the printed minutes to the total of the catalogue.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { catalogueOf } from '../catalogue/archive.ts';
 import { lines } from '../catalogue/club.ts';
 import type { Code } from '../extractors/lexicons.ts';

@@ -1,5 +1,5 @@
 // Files with one decided item, and what a template repeats in each item.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { rows, testFacts } from './table.ts';
 

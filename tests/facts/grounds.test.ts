@@ -1,6 +1,6 @@
 // The constraints on decisions hold whatever the network says, so these cases have no known misses.
 import { describe, expect, it } from 'vitest';
-import { mainDecisions } from '../../extractors/parse/decisions/main-motions.ts';
+import { mainDecisions } from '#extractors/parse/decisions/main-motions.ts';
 import { type FrameName, inFirstItem, reader } from './minutes-frames.ts';
 
 const outcomesIn = (language: FrameName, text: string) =>

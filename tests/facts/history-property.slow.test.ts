@@ -1,9 +1,9 @@
 // Property: a case's history changes no fact of the meeting that prints it. Set FUZZ_SEED and FUZZ_CASES for other runs.
 import fs from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { chanceOf } from '../../fixtures/chance.ts';
-import { extractDraft } from '../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { extractDraft } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { withHistory, wordings } from './case-history.ts';
 
 const [seed, cases] = [Number(process.env.FUZZ_SEED ?? 1), Number(process.env.FUZZ_CASES ?? 30)];

@@ -1,6 +1,6 @@
 // An appendix that is bound between two items decides nothing, and the minutes go on after it.
 import { expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { cases, read } from './decided-items.ts';
 import { testFacts } from './table.ts';
 

@@ -6,10 +6,10 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { adopted } from '../../catalogue/outcomes.ts';
-import { isUnknownAmount } from '../../catalogue/rows/unknown-amounts.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { Decision, Item, Vote } from '../../schemas/record.ts';
+import { adopted } from '#catalogue/outcomes.ts';
+import { isUnknownAmount } from '#catalogue/rows/unknown-amounts.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Decision, Item, Vote } from '#schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { itemMinutes, type Setting } from './item-minutes.ts';

@@ -1,22 +1,22 @@
 // The result of an item follows from constraints, and the explanation gives the outcomes that the record has.
 import { describe, expect, it } from 'vitest';
-import { rejectOthers } from '../../extractors/annotations/annotation.ts';
-import { annotateFound } from '../../extractors/annotators/annotators.ts';
-import { withSource } from '../../extractors/annotators/contribution.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
-import { explainMeeting } from '../../extractors/explain/explain.ts';
-import { mainDecisions } from '../../extractors/parse/decisions/main-motions.ts';
-import { resolveDecisions } from '../../extractors/resolve/decisions/decisions.ts';
-import { withFinalOutcomes } from '../../extractors/resolve/decisions/final.ts';
-import { attributes } from '../../extractors/tagger/labels.ts';
-import { verdictsOf } from '../../extractors/tagger/verdicts.ts';
+import { rejectOthers } from '#extractors/annotations/annotation.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { withSource } from '#extractors/annotators/contribution.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { explainMeeting } from '#extractors/explain/explain.ts';
+import { mainDecisions } from '#extractors/parse/decisions/main-motions.ts';
+import { resolveDecisions } from '#extractors/resolve/decisions/decisions.ts';
+import { withFinalOutcomes } from '#extractors/resolve/decisions/final.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import { verdictsOf } from '#extractors/tagger/verdicts.ts';
 import {
   extractPagesWithoutTagger,
   extractRuleFacts,
   extractWithCandidates,
-} from '../../pipeline/workers/extract-pages.ts';
-import type { Item } from '../../schemas/record.ts';
+} from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Item } from '#schemas/record.ts';
 import { itemMinutes } from './item-minutes.ts';
 import { itemResults } from './item-results.ts';
 

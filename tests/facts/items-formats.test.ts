@@ -1,6 +1,6 @@
 // Headings in municipal templates, in scans and with underlining, and the kind of a document.
-import type { ReadDocument } from '../../schemas/pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { recognised } from '../extractors/recognised.ts';
 import { asItems, reader, type Template } from './minutes-frames.ts';
 import { list, outline } from './record-summaries.ts';

@@ -1,7 +1,7 @@
 // Lines that look like headings and are no items, and headings that only the outline as a whole shows.
 import { expect, it } from 'vitest';
-import { chanceOf } from '../../fixtures/chance.ts';
-import { extractPages, extractPagesWithoutTagger } from '../../pipeline/workers/extract-pages.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
 import { asItems, type FrameName, reader, typesetIn } from './minutes-frames.ts';
 import { outline } from './record-summaries.ts';
 

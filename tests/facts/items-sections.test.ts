@@ -1,5 +1,5 @@
 // The sections of an item, and decisions in unusual places.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { asItems, inFirstItem, reader, type Template } from './minutes-frames.ts';
 import { decisionTexts, fields, list, words } from './record-summaries.ts';
 import { miss, rows, testFacts } from './table.ts';

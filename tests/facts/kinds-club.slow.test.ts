@@ -1,7 +1,7 @@
 // What else lies in the folder of a club or a parish, and the terse minutes among it.
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { isPaperKind } from '../../schemas/papers.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 /** `|` ends a paragraph, and `!` makes it bold. */

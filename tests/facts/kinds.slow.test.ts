@@ -1,6 +1,6 @@
 // Ordinary papers and awkward minutes in several languages, read by the whole pipeline.
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 /** `|` ends a paragraph, and `!` makes it bold. */

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { archiveOf, minutes } from '../assist/samples.ts';
 import { itemMinutes } from './item-minutes.ts';
 

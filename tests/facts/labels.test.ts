@@ -1,10 +1,10 @@
 // A label says what follows it: a task, a list of attachments, people who are no members, or the number of a measure.
 import { expect, it } from 'vitest';
-import { decisionMeasures } from '../../catalogue/links/measures.ts';
-import { actionRows } from '../../catalogue/rows/handling-rows.ts';
-import { idsOf } from '../../catalogue/rows/ids.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { Item } from '../../schemas/record.ts';
+import { decisionMeasures } from '#catalogue/links/measures.ts';
+import { actionRows } from '#catalogue/rows/handling-rows.ts';
+import { idsOf } from '#catalogue/rows/ids.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Item } from '#schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
 import { asAttendance, reader } from './minutes-frames.ts';

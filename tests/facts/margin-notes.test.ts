@@ -1,6 +1,6 @@
 // A note in the margin, such as who is to act, is no part of the decision beside it.
 import { expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { type Language, readPlaced } from './placed-minutes.ts';
 
 const report = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { items, present } from '../extractors/meetings/samples.ts';
 import { documentOf } from '../extractors/typeset.ts';
 

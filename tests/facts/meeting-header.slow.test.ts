@@ -1,5 +1,5 @@
 // The date, times, place, names, number and status of a meeting.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { asHeader, asItems, belowHeader, belowTitle, reader, type Template, whole } from './minutes-frames.ts';
 import { fields } from './record-summaries.ts';
 import { miss, rows, testFacts } from './table.ts';

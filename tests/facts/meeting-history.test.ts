@@ -1,5 +1,5 @@
 // Dates and times as old minutes print them, and the dates of rescheduled meetings.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { belowTitle, type FrameName, reader, type Template } from './minutes-frames.ts';
 import { fields, names } from './record-summaries.ts';
 import { type Case, type Miss, miss, rows, testFacts } from './table.ts';

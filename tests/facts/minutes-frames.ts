@@ -1,7 +1,7 @@
 // Sets the input of a case in short minutes of its language, and runs the pipeline on them.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 interface Frame {

@@ -1,7 +1,7 @@
 // Moving or voting gives nobody an office, and advice or a formula does not move a decision.
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { inventedPages } from '../../training/data/invented.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { inventedPages } from '#training/data/invented.ts';
 
 async function read(...paragraphs: string[]) {
   return (await extractPages(inventedPages(paragraphs.join('\n'), 'movers', 0).document)).record;

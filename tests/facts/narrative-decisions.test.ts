@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Region } from '../../extractors/annotations/regions.ts';
-import { resolveDecisions } from '../../extractors/resolve/decisions/decisions.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { resolveDecisions } from '#extractors/resolve/decisions/decisions.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { itemMinutes } from './item-minutes.ts';
 import { readPlaced } from './placed-minutes.ts';

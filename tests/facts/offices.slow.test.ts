@@ -1,5 +1,5 @@
 // Who chairs, who attended a part of the meeting, and which office an election fills.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { asAttendance, asItems, belowHeader, type FrameName, reader } from './minutes-frames.ts';
 import { list, nameOf, people, statuses } from './record-summaries.ts';
 import { rows, testFacts } from './table.ts';

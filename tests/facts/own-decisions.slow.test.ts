@@ -1,6 +1,6 @@
 // Decisions that are not this meeting's own, and those that only look so.
 import { expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { cases, decided, read } from './decided-items.ts';
 import { testFacts } from './table.ts';
 

@@ -1,6 +1,6 @@
 // Facts that depend on where and how a line is printed: page numbers, indented labels and underlined subheadings.
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { emptyInfo } from '../empty-record.ts';
 import { type Lines, pageOf } from '../extractors/layout/placed.ts';
 import { documentOf } from '../extractors/typeset.ts';

@@ -1,6 +1,6 @@
 // Who receives each sum that counts, in every language.
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
 import { rows, testFacts } from './table.ts';

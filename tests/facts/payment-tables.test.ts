@@ -1,7 +1,7 @@
 // Tables of payments that are printed outside the item that approves them.
 import { expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { openLines } from '../pipeline/corrections/meeting.ts';
 
 const opening = [

@@ -1,7 +1,7 @@
 // Sets minutes at exact positions in proportional type, for cases that depend on the gaps between cells.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { Rule } from '../../schemas/pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Rule } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { emptyInfo } from '../empty-record.ts';
 import { type Placed, pageOf } from '../extractors/layout/placed.ts';
 

@@ -1,6 +1,6 @@
 // Counts that are large, that are page numbers, or that cannot fit the meeting.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { emptyInfo } from '../empty-record.ts';
 import { type Lines, pageOf } from '../extractors/layout/placed.ts';
 import type { Code } from '../extractors/lexicons.ts';

@@ -1,5 +1,5 @@
 // Parts of a record as short strings, which the tables of expected facts compare.
-import type { Attachment, MinutesRecord } from '../../schemas/record.ts';
+import type { Attachment, MinutesRecord } from '#schemas/record.ts';
 
 type Part<Key extends keyof MinutesRecord> = Pick<MinutesRecord, Key>;
 

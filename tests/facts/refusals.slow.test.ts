@@ -1,5 +1,5 @@
 // A carried refusal is rejected, and a committee's approval that another body must confirm is recommended.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { asItems, inFirstItem, reader, typesetIn } from './minutes-frames.ts';
 import { wordings } from './refusals.ts';
 import { rows, testFacts } from './table.ts';

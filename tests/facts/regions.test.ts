@@ -1,12 +1,12 @@
 // The shapes in which minutes tell of other meetings, and text that only resembles them.
 import { expect, it } from 'vitest';
-import { annotateFound } from '../../extractors/annotators/annotators.ts';
-import { withSource } from '../../extractors/annotators/contribution.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import { explainMeeting } from '../../extractors/explain/explain.ts';
-import { resolve } from '../../extractors/resolve/resolve.ts';
-import { extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
-import { inventedPages } from '../../training/data/invented.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { withSource } from '#extractors/annotators/contribution.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { explainMeeting } from '#extractors/explain/explain.ts';
+import { resolve } from '#extractors/resolve/resolve.ts';
+import { extractWithCandidates } from '#pipeline/jobs/workers/extract-pages.ts';
+import { inventedPages } from '#training/data/invented.ts';
 
 /** The header with the first heading, and a second item. `|` ends a paragraph, and `!` makes it bold. */
 const frames = {

@@ -1,5 +1,5 @@
 // What minutes report of an authority or of earlier minutes is neither decided nor spent here.
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { cases } from './decided-items.ts';
 import { testFacts } from './table.ts';
 

@@ -1,7 +1,7 @@
 // Another payee or purpose makes another decision and other money, however the two are worded.
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { catalogueOf, rowsOf } from '../catalogue/archive.ts';
 import { itemMinutes } from './item-minutes.ts';
 

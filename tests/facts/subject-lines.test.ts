@@ -1,6 +1,6 @@
 // A decision that does not name its matter takes the line above it as its operative text.
 import { expect, it } from 'vitest';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { itemMinutes } from './item-minutes.ts';
 
 it.each([

@@ -1,6 +1,6 @@
 // A sum or a case number stays with the other cells of its row.
 import { describe, expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { type Language, readPlaced } from './placed-minutes.ts';
 
 describe('a payment', () => {

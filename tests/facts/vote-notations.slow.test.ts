@@ -1,8 +1,8 @@
 // Writes tallies and roll calls in each language's words and in varied layouts, and reads them back through the product.
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { countedAs } from '../../extractors/parse/votes/options.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { countedAs } from '#extractors/parse/votes/options.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
 

@@ -1,5 +1,5 @@
 // Roll calls printed as tables with one column for each member.
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { plainStyle, type TableStyle, tableMinutes } from '../extractors/table-minutes.ts';
 import { type Case, testFacts } from './table.ts';
 

@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, expect, it, vi } from 'vitest';
-import { providers } from '../../assist/endpoint/providers.ts';
+import { providers } from '#assist/endpoint/providers.ts';
 import { end, start, warmEnvironment } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { startScriptedModel } from '../servers/model.ts';

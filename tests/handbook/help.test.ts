@@ -2,7 +2,7 @@
 import fastify from 'fastify';
 import { unzipSync } from 'fflate';
 import { afterAll, expect, it } from 'vitest';
-import { addHelp } from '../../apps/server/routes/help.ts';
+import { addHelp } from '#apps/server/routes/help.ts';
 import { pages } from './pages.ts';
 
 const app = fastify();

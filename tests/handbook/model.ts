@@ -1,9 +1,9 @@
 // A scripted language model that reads the manual's example correctly.
 import fs from 'node:fs';
 import path from 'node:path';
-import type { PageAnswer } from '../../assist/transcription/prompt.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import type { AnsweredItem, ModelAnswer } from '../../schemas/assist/model.ts';
+import type { PageAnswer } from '#assist/transcription/prompt.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import type { AnsweredItem, ModelAnswer } from '#schemas/assist/model.ts';
 import { completion, type Scripted } from '../servers/model.ts';
 
 /** The script for `startScriptedModel`. A request with images has a list instead of a text. */

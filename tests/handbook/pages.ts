@@ -1,7 +1,7 @@
 // The manual's task pages, which quote the product. The tests of the portable ZIP cover installation.md.
 import fs from 'node:fs';
 import path from 'node:path';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 
 export const manualFolder = path.join(packageRoot, 'docs');
 

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { Visitor } from 'oxc-parser';
 import { expect, it } from 'vitest';
-import { helpAddress, helpPages } from '../../apps/review/frame/help-pages.ts';
+import { helpAddress, helpPages } from '#apps/review/frame/help-pages.ts';
 import { root, sourceFile } from '../architecture/source.ts';
 import { pages, readPage } from './pages.ts';
 

@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { compileLanguage } from '../../languages/compiler/compile.ts';
-import { languageCodes, languagesFolder, loadLanguage, textsIn } from '../../languages/compiler/folders.ts';
+import { compileLanguage } from '#languages/compiler/compile.ts';
+import { languageCodes, languagesFolder, loadLanguage, textsIn } from '#languages/compiler/folders.ts';
 
 const finnish = textsIn(path.join(languagesFolder, 'fi'), '.yaml');
 

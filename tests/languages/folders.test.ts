@@ -1,14 +1,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { stemOf, stopWordsOf } from '../../catalogue/search/stems.ts';
-import { letterModels } from '../../extractors/judgement/letter-models.ts';
-import { wordListSchemas } from '../../extractors/languages/language.ts';
-import { lexicons } from '../../extractors/languages/languages.ts';
-import { settingsByCode } from '../../languages/compiled/settings.ts';
-import { languagesFolder } from '../../languages/compiler/folders.ts';
+import { stemOf, stopWordsOf } from '#catalogue/search/stems.ts';
+import { letterModels } from '#extractors/judgement/letter-models.ts';
+import { wordListSchemas } from '#extractors/languages/language.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { settingsByCode } from '#languages/compiled/settings.ts';
+import { languagesFolder } from '#languages/compiler/folders.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import packageFile from '../../package.json' with { type: 'json' };
-import { packageRoot } from '../../pipeline/config/installation.ts';
 
 describe.each(settingsByCode)('the folder of $name', ({ code, name, rank, ocr, search }) => {
   it('has every file and no other', () => {

@@ -1,5 +1,5 @@
 // Synthetic minutes whose labels put the edges of a decision elsewhere than the tagger does.
-import type { GoldItem, GoldRecord } from '../../schemas/learning/gold.ts';
+import type { GoldItem, GoldRecord } from '#schemas/learning/gold.ts';
 
 /** The text of an item. `[…]` is a decision. */
 export const conventions = {

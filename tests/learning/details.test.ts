@@ -1,11 +1,11 @@
 // What a profile learns about movers, ballots and amounts.
 import { expect, it } from 'vitest';
-import { exampleOf } from '../../learning/profile/example.ts';
-import { learnProfile } from '../../learning/profile/learn.ts';
-import { goldOf } from '../../pipeline/review/corrections/gold.ts';
-import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { exampleOf } from '#learning/profile/example.ts';
+import { learnProfile } from '#learning/profile/learn.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 const start: Profile = { formatVersion: '1.0.0', name: 'harbour' };

@@ -1,13 +1,13 @@
 // A profile moves the edges of decisions to where its examples have them.
 import { expect, it } from 'vitest';
-import { textKey } from '../../extractors/annotations/quotes.ts';
-import { waivedIn } from '../../extractors/annotators/profile/residual/targets.ts';
-import { exampleOf } from '../../learning/profile/example.ts';
-import { train } from '../../learning/profile/train.ts';
-import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
-import { type Profile, profile as profileSchema } from '../../schemas/learning/profile.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { waivedIn } from '#extractors/annotators/profile/residual/targets.ts';
+import { exampleOf } from '#learning/profile/example.ts';
+import { train } from '#learning/profile/train.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import { type Profile, profile as profileSchema } from '#schemas/learning/profile.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { conventions, minutesWith } from './conventions.ts';
 

@@ -1,9 +1,9 @@
 // The mathematics of learning: gradients against finite differences, and the optimiser against a known minimum.
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { minimize } from '../../evaluation/minimize.ts';
-import { addGradient, type Design, residualOf } from '../../extractors/annotators/profile/residual/design.ts';
-import { spanLoss, valueLoss } from '../../learning/profile/losses.ts';
+import { minimize } from '#evaluation/minimize.ts';
+import { addGradient, type Design, residualOf } from '#extractors/annotators/profile/residual/design.ts';
+import { spanLoss, valueLoss } from '#learning/profile/losses.ts';
 
 const ranges = [
   { first: 0, last: 1 },

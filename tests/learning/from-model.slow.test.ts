@@ -1,12 +1,12 @@
 // Sampling and learning from scripted answers, in a store in memory.
 import { beforeAll, expect, it } from 'vitest';
-import { assistDocument } from '../../assist/reading/assist.ts';
-import { openModelTeaching } from '../../learning/store/from-model.ts';
-import { addProfiles, currentProfiles, findProfile, removeProfile } from '../../pipeline/profiles/repository.ts';
-import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState } from '../../pipeline/store/records/repository.ts';
+import { assistDocument } from '#assist/reading/assist.ts';
+import { openModelTeaching } from '#learning/store/from-model.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { addProfiles, currentProfiles, findProfile, removeProfile } from '#pipeline/stages/profiles/repository.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
 import { agreeing, disputedMinutes, disputing } from '../assist/disputed.ts';
 import { answerTo, decisionsOf, minutes, missed, pointerTo, settings, textOf } from '../assist/samples.ts';
 import { club, trust } from '../pipeline/profiles/samples.ts';

@@ -1,5 +1,5 @@
 // Synthetic minutes with gold, in a template whose headings, labels, tallies and outcome words the rules do not know.
-import type { GoldItem, GoldRecord } from '../../schemas/learning/gold.ts';
+import type { GoldItem, GoldRecord } from '#schemas/learning/gold.ts';
 
 const firstNames = ['Alma', 'Bruno', 'Cora', 'Dexter', 'Edith', 'Felix', 'Greta', 'Hugo', 'Ida', 'Jasper', 'Kitty'];
 const surnames = [

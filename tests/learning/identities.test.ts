@@ -1,11 +1,11 @@
 // Teaching changes roles and names only as the reviews did, and the preview names such changes.
 import { expect, it } from 'vitest';
-import { exampleOf } from '../../learning/profile/example.ts';
-import { train } from '../../learning/profile/train.ts';
-import { identityChanges } from '../../learning/store/lessons.ts';
-import { goldOf } from '../../pipeline/review/corrections/gold.ts';
-import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
+import { exampleOf } from '#learning/profile/example.ts';
+import { train } from '#learning/profile/train.ts';
+import { identityChanges } from '#learning/store/lessons.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 const minutes = (name: string, visitors: string) =>

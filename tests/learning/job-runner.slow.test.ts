@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { errorReply, type Reply } from '../../assist/endpoint/reply.ts';
-import { runJobs } from '../../assist/runs/job-runner.ts';
-import { addJob, countJobs, isMarked, listJobs, newGroup } from '../../assist/runs/jobs.ts';
+import { errorReply, type Reply } from '#assist/endpoint/reply.ts';
+import { runJobs } from '#assist/runs/job-runner.ts';
+import { addJob, countJobs, isMarked, listJobs, newGroup } from '#assist/runs/jobs.ts';
 import { answerTo, archiveOf, minutes, settings } from '../assist/samples.ts';
 import { withBoundary } from '../protected.ts';
 

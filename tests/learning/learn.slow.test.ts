@@ -1,17 +1,17 @@
 // Learning a template that the rules misread, and scoring it on minutes that were not among the examples.
 import { beforeAll, describe, expect, it } from 'vitest';
-import { assembleAligned } from '../../evaluation/alignment/align.ts';
-import { compareRecord } from '../../evaluation/comparison.ts';
-import { f1, overall } from '../../evaluation/tally.ts';
-import { annotateFound } from '../../extractors/annotators/annotators.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import { alignedCounts, type Example, exampleOf, foundIn } from '../../learning/profile/example.ts';
-import { type Learned, learnProfile } from '../../learning/profile/learn.ts';
-import { goldOf } from '../../pipeline/review/corrections/gold.ts';
-import { extractPages, extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
-import { type Profile, profile as profileSchema } from '../../schemas/learning/profile.ts';
-import { minutesRecord } from '../../schemas/record.ts';
+import { assembleAligned } from '#evaluation/alignment/align.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { f1, overall } from '#evaluation/tally.ts';
+import { annotateFound } from '#extractors/annotators/annotators.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { alignedCounts, type Example, exampleOf, foundIn } from '#learning/profile/example.ts';
+import { type Learned, learnProfile } from '#learning/profile/learn.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import { type Profile, profile as profileSchema } from '#schemas/learning/profile.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { guildMinutes } from './guild-minutes.ts';
 

@@ -1,10 +1,10 @@
 // Each name that a stored profile waives switches off what it named, and nothing else.
 import { expect, it } from 'vitest';
-import { waivedIn } from '../../extractors/annotators/profile/residual/targets.ts';
-import { resolveDecisions } from '../../extractors/resolve/decisions/decisions.ts';
-import { attributes } from '../../extractors/tagger/labels.ts';
-import { extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import type { Profile } from '../../schemas/learning/profile.ts';
+import { waivedIn } from '#extractors/annotators/profile/residual/targets.ts';
+import { resolveDecisions } from '#extractors/resolve/decisions/decisions.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import { itemMinutes } from '../facts/item-minutes.ts';
 
 interface Trial {

@@ -3,7 +3,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { end, until } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { isGone } from '../servers/cluster.ts';

@@ -3,8 +3,8 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { Argument, Command } from 'commander';
-import { dataFolder } from '../../evaluation/data-folder.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { dataFolder } from '#evaluation/data-folder.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { testsOf } from './files.ts';
 import { lanes, levels } from './levels.ts';
 

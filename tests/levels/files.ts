@@ -1,7 +1,7 @@
 // Finds the test files of each level. All paths start at the package's root, and use `/`.
 import fs from 'node:fs';
 import path from 'node:path';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { type Level, levels } from './levels.ts';
 
 /** Ends the name of every test file that `npm test` leaves out. */

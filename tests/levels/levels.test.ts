@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import config from '../../vitest.config.ts';
 import { alternativesOf, assignLevels, filesMatching, isTestIn, longTests } from './files.ts';
 import { byWordingTests, coldTests, commonSources, isolatedTests, lanes, levels, liveOcrTests } from './levels.ts';
@@ -61,7 +61,7 @@ it('finds the lanes of source files, tests, and the helpers and programs that te
   const expected = {
     'README.md': [],
     'tests/facts/votes.slow.test.ts': [],
-    'pipeline/ocr/engine/hocr.ts': ['ocr'],
+    'pipeline/readers/ocr/engine/hocr.ts': ['ocr'],
     'exports/deleted-file.ts': ['exports'],
     'tests/assist/llama.integration.test.ts': ['model'],
     'tests/servers/opensearch.ts': ['exports'],

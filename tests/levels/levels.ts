@@ -69,9 +69,9 @@ export const lanes: Readonly<Record<string, Level>> = {
       'evaluation/letters',
     ],
     sources: [
-      'pipeline/{config/ocr-models,ocr,pdf,processes}/**',
+      'pipeline/{readers/ocr,readers/pdf,system/config/ocr-models,system/processes}/**',
       'sources/ocr-models.ts',
-      'pipeline/{edits/kept-scans,stages/ocr,workers/engine-offer}.ts',
+      'pipeline/{stages/edits/kept-scans,stages/ocr,jobs/workers/engine-offer}.ts',
       'extractors/{judgement,layout,spelling}/**',
       'evaluation/letters/**',
     ],
@@ -85,8 +85,9 @@ export const lanes: Readonly<Record<string, Level>> = {
       'fixtures/hostile-limits',
     ],
     sources: [
-      'pipeline/{edits,formats,intake,pdf,processes,stages}/**',
-      'pipeline/limits.ts',
+      'pipeline/{jobs/intake,readers/formats,readers/pdf,stages/edits,system/processes}/**',
+      'pipeline/stages/*.ts',
+      'pipeline/system/limits.ts',
       'extractors/{layout,meetings}/**',
       'apps/cli/intake/**',
       '{operations,sources}/**',
@@ -100,7 +101,7 @@ export const lanes: Readonly<Record<string, Level>> = {
       '{assist,learning,pipeline/profiles}/*',
     ],
     sources: [
-      '{assist,extractors/annotators,learning,models,pipeline/profiles}/**',
+      '{assist,extractors/annotators,learning,models,pipeline/stages/profiles}/**',
       'apps/cli/{assist,commands/profiles}/**',
       'apps/{library,review,server/model,server/teaching}/**',
       'operations/{runs,services/model,services/teaching,tasks/model,tasks/profiles}/**',
@@ -114,15 +115,15 @@ export const lanes: Readonly<Record<string, Level>> = {
       'apps/{review,server}/**',
       'apps/cli/{check-up,commands/inspect,corrections,masks}/**',
       '{catalogue,operations,schemas}/**',
-      'pipeline/{edits,public,review}/**',
+      'pipeline/{jobs/review,public,stages/edits}/**',
     ],
   },
   cluster: {
     needs: ['minio', 'ocr-models', 'openssl', 'redis', 'seaweedfs', 'valkey'],
     tests: ['pipeline/queue/*', 'apps/{cluster,import,server/*}', 'pipeline/{sandbox/*,worker-pool}'],
     sources: [
-      'pipeline/{config,intake,processes,queue,stages,store,workers}/**',
-      'pipeline/*.ts',
+      'pipeline/{jobs/intake,jobs/queue,jobs/workers,store,system}/**',
+      'pipeline/{pipeline,public/meeting-pages,stages/*}.ts',
       'apps/{cli/commands/cluster,cli/commands/process,server}/**',
       'operations/{archive,runs,tasks/process,tasks/queue}/**',
       'apps/cli/*.ts',
@@ -131,14 +132,15 @@ export const lanes: Readonly<Record<string, Level>> = {
   storage: {
     needs: ['minio', 'redis', 'seaweedfs', 'versity'],
     tests: ['pipeline/store/*', 'catalogue/*', 'operations/{missing-meetings,news}'],
-    sources: ['{catalogue,pipeline/store,schemas}/**', 'pipeline/config/services.ts', '.ci/versity'],
+    sources: ['{catalogue,pipeline/store,schemas}/**', 'pipeline/system/config/services.ts', '.ci/versity'],
   },
   upgrade: {
     needs: ['libreoffice', 'meilisearch', 'minio', 'ocr-models', 'poppler', 'redis', 'tesseract'],
     tests: ['upgrade/{published-between,*}'],
     sources: [
-      '{catalogue,extractors,fixtures/stores,operations/upgrade,operations/tasks/upgrade,schemas}/**',
-      'pipeline/{config,edits,public,store}/**',
+      '{catalogue,extractors,fixtures/stores,operations/upgrade,schemas}/**',
+      'operations/tasks/upgrade.ts',
+      'pipeline/{public,stages/edits,store,system/config}/**',
     ],
   },
   exports: {
@@ -153,8 +155,8 @@ export const lanes: Readonly<Record<string, Level>> = {
     tests: ['windows/*', 'package/*', 'apps/{damaged-model,tagger-options}', '{bench,levels}/*'],
     sources: [
       '{apps/library,bench/benchmark,bench/compare,bin,extractors/explain,scripts}/**',
-      'pipeline/{config,processes,tagger}/**',
-      '{.ci/run,.ci/summary.mjs,apps/cli/launch.ts,index.ts,pipeline/local-paths.ts,package.json}',
+      'pipeline/{stages/tagger,system/config,system/processes}/**',
+      '{.ci/run,.ci/summary.mjs,apps/cli/launch.ts,index.ts,pipeline/system/local-paths.ts,package.json}',
     ],
   },
   accuracy: {
@@ -162,7 +164,8 @@ export const lanes: Readonly<Record<string, Level>> = {
     tests: ['accuracy/{unlabelled,floors,collections,cities,evidence}', 'accuracy/*', 'evaluation/parity'],
     sources: [
       '{catalogue/links,evaluation,extractors,languages,learning,models}/**',
-      'pipeline/{pdf,stages,tagger}/**',
+      'pipeline/{readers/pdf,stages/tagger}/**',
+      'pipeline/stages/*.ts',
     ],
   },
 };

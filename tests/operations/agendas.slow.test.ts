@@ -1,8 +1,8 @@
 // What minutes hide does not become public through their agenda or their other papers.
 import { describe, expect, it } from 'vitest';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { readCorrections } from '../../pipeline/review/corrections/state.ts';
-import { deleteFile } from '../../pipeline/store/records/removal.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import { deleteFile } from '#pipeline/store/records/removal.ts';
 import { rowsOf } from '../catalogue/archive.ts';
 import { fileOf } from '../pipeline/volumes/samples.ts';
 import { draft, mask, openArchive } from './archive.ts';

@@ -1,15 +1,15 @@
 // A folder store with minutes that are imported, corrected and published in this process.
 import fs from 'node:fs';
 import path from 'node:path';
-import { openForReading } from '../../catalogue/database.ts';
-import { openBoundary } from '../../catalogue/protection/boundary.ts';
-import type { Inheritance } from '../../catalogue/protection/inherit.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { readPublicView } from '../../pipeline/public/view.ts';
-import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { documentState, listDocuments, readRecord } from '../../pipeline/store/records/repository.ts';
-import type { Edit } from '../../schemas/edits/correction.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { openBoundary } from '#catalogue/protection/boundary.ts';
+import type { Inheritance } from '#catalogue/protection/inherit.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { readPublicView } from '#pipeline/public/view.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { documentState, listDocuments, readRecord } from '#pipeline/store/records/repository.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
 import { answerByWording } from '../answers.ts';
 import { fileOf, importFile } from '../pipeline/volumes/samples.ts';
 import { scratchFolder } from '../scratch.ts';

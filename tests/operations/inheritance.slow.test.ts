@@ -1,10 +1,10 @@
 // Masks and closures reach the other versions of a meeting, and the other spellings of a name.
 import { expect, it } from 'vitest';
-import { matchesIn, searchable } from '../../extractors/privacy/masks/matches.ts';
-import { hasSettledKind } from '../../pipeline/edits/kept-kind.ts';
-import { addArchiveMask, removeArchiveMask } from '../../pipeline/review/archive-masks.ts';
-import { readCorrections } from '../../pipeline/review/corrections/state.ts';
-import { deleteFile } from '../../pipeline/store/records/removal.ts';
+import { matchesIn, searchable } from '#extractors/privacy/masks/matches.ts';
+import { addArchiveMask, removeArchiveMask } from '#pipeline/jobs/review/archive-masks.ts';
+import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import { hasSettledKind } from '#pipeline/stages/edits/kept-kind.ts';
+import { deleteFile } from '#pipeline/store/records/removal.ts';
 import { draft, mask, openArchive, signed } from './archive.ts';
 
 it('hides in a new version what is hidden in the draft, also after the draft is removed', async () => {

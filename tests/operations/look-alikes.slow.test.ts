@@ -1,13 +1,13 @@
 // A correction is offered wherever else it fits, and is saved and undone there as one batch.
 import { beforeAll, expect, it } from 'vitest';
-import { checkUpOfStore } from '../../catalogue/check-up/check-up.ts';
-import { openForReading, type ReadCatalogue } from '../../catalogue/database.ts';
-import { findOffer } from '../../catalogue/look-alikes/offers.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { correctLookAlikes, undoLookAlikes } from '../../operations/tasks/look-alikes/batches.ts';
-import { readCorrections } from '../../pipeline/review/corrections/state.ts';
-import type { Edit } from '../../schemas/edits/correction.ts';
-import type { LookAlike } from '../../schemas/edits/look-alikes.ts';
+import { checkUpOfStore } from '#catalogue/check-up/check-up.ts';
+import { openForReading, type ReadCatalogue } from '#catalogue/database.ts';
+import { findOffer } from '#catalogue/look-alikes/offers.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { correctLookAlikes, undoLookAlikes } from '#operations/tasks/look-alikes/batches.ts';
+import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { LookAlike } from '#schemas/edits/look-alikes.ts';
 import { mask, openArchive } from './archive.ts';
 import { missed, parishMinutes } from './parish.ts';
 

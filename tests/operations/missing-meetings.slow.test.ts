@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { coverageOf } from '../../catalogue/citations/coverage.ts';
-import { openForReading } from '../../catalogue/database.ts';
+import { coverageOf } from '#catalogue/citations/coverage.ts';
+import { openForReading } from '#catalogue/database.ts';
 import { makePdf, minutebook } from '../apps/command.ts';
 import { minutes, openOffice } from './revisions.ts';
 

@@ -2,13 +2,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { newsText } from '../../apps/cli/views/news-view.ts';
-import { publishedSearches } from '../../catalogue/news/published.ts';
-import { news } from '../../catalogue/news/schema.ts';
-import { timelineOf } from '../../catalogue/news/timeline.ts';
-import { openLocalResources } from '../../operations/archive/local.ts';
-import { noteUpdate } from '../../operations/updates/history.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { newsText } from '#apps/cli/views/news-view.ts';
+import { publishedSearches } from '#catalogue/news/published.ts';
+import { news } from '#catalogue/news/schema.ts';
+import { timelineOf } from '#catalogue/news/timeline.ts';
+import { openLocalResources } from '#operations/archive/local.ts';
+import { noteUpdate } from '#operations/updates/history.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { minutebook } from '../apps/command.ts';
 import { openOffice } from './revisions.ts';
 

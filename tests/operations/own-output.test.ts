@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ownFoldersIn } from '../../pipeline/formats/own-output.ts';
+import { ownFoldersIn } from '#pipeline/readers/formats/own-output.ts';
 
 const id = 'a'.repeat(64);
 

@@ -1,14 +1,14 @@
 // A privacy prompt that recurs is answered once, and opens nothing that the user was not shown.
 import { beforeAll, expect, it } from 'vitest';
-import { openForReading, type ReadCatalogue } from '../../catalogue/database.ts';
-import { readLogs } from '../../catalogue/look-alikes/logs.ts';
-import { listPrompts, openingsIn, placesOfPrompt } from '../../catalogue/prompts/prompts.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { undoLookAlikes } from '../../operations/tasks/look-alikes/batches.ts';
-import { openPlaces, setDismissed } from '../../operations/tasks/prompts/answers.ts';
-import { contactId } from '../../pipeline/review/corrections/contacts.ts';
-import { findMaskSuggestions } from '../../pipeline/review/corrections/mask-suggestions.ts';
-import type { PromptPlace } from '../../schemas/edits/prompts.ts';
+import { openForReading, type ReadCatalogue } from '#catalogue/database.ts';
+import { readLogs } from '#catalogue/look-alikes/logs.ts';
+import { listPrompts, openingsIn, placesOfPrompt } from '#catalogue/prompts/prompts.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { undoLookAlikes } from '#operations/tasks/look-alikes/batches.ts';
+import { openPlaces, setDismissed } from '#operations/tasks/prompts/answers.ts';
+import { contactId } from '#pipeline/jobs/review/corrections/contacts.ts';
+import { findMaskSuggestions } from '#pipeline/jobs/review/corrections/mask-suggestions.ts';
+import type { PromptPlace } from '#schemas/edits/prompts.ts';
 import { openArchive } from './archive.ts';
 import { officeMinutes, parishMinutes } from './parish.ts';
 

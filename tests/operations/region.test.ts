@@ -1,7 +1,7 @@
 // An archive of several organizations: the filter in each task, and the comparison.
 import { afterAll, expect, it } from 'vitest';
-import { comparisonRows } from '../../exports/csv/comparison.ts';
-import { openArchive } from '../../operations/archive/archive.ts';
+import { comparisonRows } from '#exports/csv/comparison.ts';
+import { openArchive } from '#operations/archive/archive.ts';
 import { calling, stating } from '../assist/asking.ts';
 import { budget, elm, northElm, oak, region } from '../catalogue/region.ts';
 import { removeFolders } from '../exports/exporting.ts';

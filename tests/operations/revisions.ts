@@ -2,8 +2,8 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import type { MeetingVersions } from '#schemas/versions.ts';
 import { openArchive } from '../../index.ts';
-import type { MeetingVersions } from '../../schemas/versions.ts';
 import { makePdf, minutebook } from '../apps/command.ts';
 import { everyText } from '../exports/site/publishing.ts';
 import { scratchFolder } from '../scratch.ts';

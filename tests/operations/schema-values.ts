@@ -1,6 +1,6 @@
 // Lists sample values of a schema, so that a test covers a new field or a new value of an enumeration by itself.
 import * as z from 'zod';
-import type { Chance } from '../../fixtures/chance.ts';
+import type { Chance } from '#fixtures/chance.ts';
 
 export type Shape = z.core.JSONSchema.JSONSchema;
 

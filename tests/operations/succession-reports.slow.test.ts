@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, it } from 'vitest';
-import { coverageOf } from '../../catalogue/citations/coverage.ts';
-import { withheldSummary } from '../../catalogue/citations/withheld.ts';
+import { coverageOf } from '#catalogue/citations/coverage.ts';
+import { withheldSummary } from '#catalogue/citations/withheld.ts';
 import { minutebook } from '../apps/command.ts';
 import { openOffice } from './revisions.ts';
 

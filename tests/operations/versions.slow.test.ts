@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import type { News } from '../../catalogue/news/schema.ts';
+import type { News } from '#catalogue/news/schema.ts';
 import { makePdf } from '../apps/command.ts';
 import { everyText } from '../exports/site/publishing.ts';
 import { minutes, type Office, openOffice, order, put, run, versions } from './revisions.ts';

@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { replaceDist } from '../../scripts/build.ts';
-import { isCurrent } from '../../scripts/build-stamp.ts';
+import { replaceDist } from '#scripts/build.ts';
+import { isCurrent } from '#scripts/build-stamp.ts';
 
 let root: string;
 const built = () => fs.readdirSync(path.join(root, 'dist')).filter((name) => !name.startsWith('.'));

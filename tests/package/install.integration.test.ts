@@ -6,8 +6,8 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import checksums from '../../models/tagger/checksums.json' with { type: 'json' };
-import { packageRoot } from '../../pipeline/config/installation.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { connectMcp } from '../apps/mcp-client.ts';
 

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 
 const read = (file: string) => fs.readFileSync(path.join(packageRoot, file), 'utf8');
 

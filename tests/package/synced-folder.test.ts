@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { isSynced } from '../../scripts/portable-sync.ts';
+import { isSynced } from '#scripts/portable-sync.ts';
 
 let home: string;
 const at = (name: string) => path.join(home, name);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { describeBuild } from '../../pipeline/config/build.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { checkKey, keys } from '../../pipeline/store/objects/keys.ts';
+import { checkKey, keys } from '#pipeline/store/objects/keys.ts';
+import { describeBuild } from '#pipeline/system/config/build.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 
 const stages = [
   { name: 'intake', version: '1' },

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { factsOf } from '../../apps/review/document/facts/facts.ts';
-import { allParts } from '../../catalogue/document-source.ts';
-import { documentRow } from '../../catalogue/rows/document-rows.ts';
-import { markCorrected } from '../../extractors/assemble/typed-values.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { contradictoryVotes } from '../../schemas/contradictory-votes.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { factsOf } from '#apps/review/document/facts/facts.ts';
+import { allParts } from '#catalogue/document-source.ts';
+import { documentRow } from '#catalogue/rows/document-rows.ts';
+import { markCorrected } from '#extractors/assemble/typed-values.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { contradictoryVotes } from '#schemas/contradictory-votes.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { itemMinutes } from '../facts/item-minutes.ts';
 
 const motion = 'Holm moved to sell the ferry, seconded by Lund. The motion carried.';

@@ -2,15 +2,15 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import { openNullStore } from '../../pipeline/store/objects/null.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { storedRecord } from '../../pipeline/store/records/repository.ts';
-import { processDocument } from '../../pipeline/workers/document.ts';
-import { errorCode } from '../../schemas/failure.ts';
+import { processDocument } from '#pipeline/jobs/workers/document.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { openNullStore } from '#pipeline/store/objects/null.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { storedRecord } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errorCode } from '#schemas/failure.ts';
 import {
   extractSample,
   lineWith,
@@ -189,8 +189,8 @@ describe('a document that fails', () => {
   });
 
   it.each(errorCode.options)('can be told in a failure with the code %s', async (code) => {
-    const { describeFailure } = await import('../../pipeline/store/records/failures.ts');
-    const { failure } = await import('../../schemas/failure.ts');
+    const { describeFailure } = await import('#pipeline/store/records/failures.ts');
+    const { failure } = await import('#schemas/failure.ts');
     const described = describeFailure(sampleBuild, task, { code, message: 'm', stage: 'read' });
     expect(failure.parse(described).advice).not.toBe('');
   });

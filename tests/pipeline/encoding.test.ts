@@ -1,6 +1,6 @@
 // Short texts, about which a statistical guess is often wrong.
 import { expect, it } from 'vitest';
-import { decodeText } from '../../pipeline/config/encoding.ts';
+import { decodeText } from '#pipeline/system/config/encoding.ts';
 
 it.each(['Ærø', 'på', 'Maße', 'déjà vu', 'Paid £50, or 3½', 'fil;udvalg\r\n1.pdf;Byråd\r\n'])('reads %j', (text) => {
   for (const encoding of ['utf8', 'utf16le', 'latin1'] as const)

@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { storedSource } from '../../pipeline/intake/local/entries.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { processDocument } from '../../pipeline/workers/document.ts';
+import { storedSource } from '#pipeline/jobs/intake/local/entries.ts';
+import { processDocument } from '#pipeline/jobs/workers/document.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { sampleContext, sampleDocument, sampleLine, sha256 } from './samples.ts';
 
 const content = 'minutes of June';

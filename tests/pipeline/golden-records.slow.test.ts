@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { differenceOf, extractGoldenRecords } from '../../fixtures/expected.ts';
-import { goldenCases } from '../../fixtures/golden.ts';
+import { differenceOf, extractGoldenRecords } from '#fixtures/expected.ts';
+import { goldenCases } from '#fixtures/golden.ts';
 
 describe('golden records', () => {
   it('are byte-identical to the committed ones', { timeout: 300_000 }, async () => {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { resolveConfiguration } from '../../pipeline/config/options.ts';
-import { keptOptions } from '../../pipeline/edits/kept-options.ts';
-import { storeOptions } from '../../pipeline/edits/stored-options.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
+import { keptOptions } from '#pipeline/stages/edits/kept-options.ts';
+import { storeOptions } from '#pipeline/stages/edits/stored-options.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
 
 it('keeps the languages and --no-split of a file that failed, but not what may have caused that', async () => {
   const store = openMemoryStore();

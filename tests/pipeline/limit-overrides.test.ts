@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { limitDefaults, resolveLimits } from '../../pipeline/config/limit-overrides.ts';
+import { limitDefaults, resolveLimits } from '#pipeline/system/config/limit-overrides.ts';
 
 describe('limit overrides', () => {
   it('leave the default configuration unchanged when they equal the defaults', () => {

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { pipeline } from '../../pipeline/pipeline.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { processDocument } from '../../pipeline/workers/document.ts';
-import { processPart } from '../../pipeline/workers/parts.ts';
-import type { Task } from '../../pipeline/workers/result.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import { processDocument } from '#pipeline/jobs/workers/document.ts';
+import { processPart } from '#pipeline/jobs/workers/parts.ts';
+import type { Task } from '#pipeline/jobs/workers/result.ts';
+import { pipeline } from '#pipeline/pipeline.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { sampleContext, sampleDocument, sha256 } from './samples.ts';
 
 const text = 'Hollowbrook Council met on 5 March 2024 RESOLVED that the bench be repaired';

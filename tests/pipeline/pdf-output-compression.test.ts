@@ -1,6 +1,6 @@
 import { createCanvas } from '@napi-rs/canvas';
 import { expect, it } from 'vitest';
-import { compressed } from '../../pipeline/public/pdf-writer/sandboxed/compression.ts';
+import { compressed } from '#pipeline/public/pdf-writer/sandboxed/compression.ts';
 
 /** A white page with black strokes in a window of the given share of its height. */
 function pageWith(share: number, [light, dark]: readonly [string, string]) {

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { openPreview } from '../../pipeline/reextract/preview.ts';
-import { putArchiveMask, readArchiveMasks } from '../../pipeline/store/edits/archive-masks.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+import { openPreview } from '#pipeline/jobs/reextract/preview.ts';
+import { putArchiveMask, readArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
 import { idOf, storeOf } from '../exports/invented.ts';
 
 it('has the archive masks, and the transcription of a document until it is released', async () => {

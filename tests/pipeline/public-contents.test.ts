@@ -1,7 +1,7 @@
 // Which lines of a contents list a public PDF shows when an item is closed.
 import { expect, it } from 'vitest';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import { contentsLines } from '../../extractors/privacy/publication/contents-lines.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { contentsLines } from '#extractors/privacy/publication/contents-lines.ts';
 import { inventedRecord, item } from '../catalogue/invented.ts';
 import { column, placedDocument } from '../extractors/placed-text.ts';
 

@@ -1,17 +1,17 @@
 // What the public gets outside the items, what an approval covers of it, and the contact details that it points out.
 import { expect, it } from 'vitest';
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import { startOfFile } from '../../extractors/meetings/position.ts';
-import { matchesIn, searchable } from '../../extractors/privacy/masks/matches.ts';
-import { withheldForRemark } from '../../extractors/privacy/publication/closed-remarks.ts';
-import { seenInOtherFile, seenPages } from '../../extractors/privacy/publication/seen-words.ts';
-import { publicDocumentOf } from '../../pipeline/public/document.ts';
-import { previewOf } from '../../pipeline/public/preview.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { anchorEdits } from '../../pipeline/review/corrections/changes.ts';
-import { maskSuggestions } from '../../pipeline/review/corrections/mask-suggestions.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
-import { type Change, correction, correctionVersion } from '../../schemas/edits/correction.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { startOfFile } from '#extractors/meetings/position.ts';
+import { matchesIn, searchable } from '#extractors/privacy/masks/matches.ts';
+import { withheldForRemark } from '#extractors/privacy/publication/closed-remarks.ts';
+import { seenInOtherFile, seenPages } from '#extractors/privacy/publication/seen-words.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { maskSuggestions } from '#pipeline/jobs/review/corrections/mask-suggestions.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicDocumentOf } from '#pipeline/public/document.ts';
+import { previewOf } from '#pipeline/public/preview.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { type Change, correction, correctionVersion } from '#schemas/edits/correction.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 const head = ['!Hollis Gap Select Board', '!Minutes of March 12, 2024', 'Present: Alma Quill (Chair), Bruno Marlow'];

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import * as z from 'zod';
-import { allowedFields, fieldPolicies } from '../../pipeline/public/fields.ts';
-import { evidence } from '../../schemas/evidence.ts';
-import { minutesRecord } from '../../schemas/record.ts';
+import { allowedFields, fieldPolicies } from '#pipeline/public/fields.ts';
+import { evidence } from '#schemas/evidence.ts';
+import { minutesRecord } from '#schemas/record.ts';
 
 function fieldsOf(schema: unknown, owner: string): string[] {
   if (schema instanceof z.ZodArray || schema instanceof z.ZodOptional || schema instanceof z.ZodNullable)

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { itemMinutes } from '../facts/item-minutes.ts';
 
 it('withholds an entry of the history that names a closed attachment', async () => {

@@ -1,8 +1,8 @@
 // Every public output follows the same restrictions.
 import { expect, it } from 'vitest';
-import { restrictionsOf } from '../../pipeline/public/restrictions.ts';
-import { publicView, readPublicView } from '../../pipeline/public/view.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
+import { restrictionsOf } from '#pipeline/public/restrictions.ts';
+import { publicView, readPublicView } from '#pipeline/public/view.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
 import { section } from '../catalogue/invented.ts';
 import { decided, meeting, review } from '../exports/site/publishing.ts';
 import { assumeProtected } from '../protected.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { reportOn } from '../../pipeline/intake/local/report.ts';
-import { failureGroups, qualityOf } from '../../pipeline/store/records/quality.ts';
-import { type Summary, summarise } from '../../pipeline/store/records/summary.ts';
-import type { Outcome } from '../../pipeline/workers/outcome.ts';
+import { reportOn } from '#pipeline/jobs/intake/local/report.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import { failureGroups, qualityOf } from '#pipeline/store/records/quality.ts';
+import { type Summary, summarise } from '#pipeline/store/records/summary.ts';
 import { sampleRecord } from './samples.ts';
 
 const summary: Summary = { status: 'read', grade: 'good', pages: 3, items: 5, errors: 0, warnings: 0, codes: [] };

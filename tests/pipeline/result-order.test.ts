@@ -1,6 +1,6 @@
 import { setImmediate as settle } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { openResultOrder } from '../../pipeline/workers/result-order.ts';
+import { openResultOrder } from '#pipeline/jobs/workers/result-order.ts';
 
 function startTasks() {
   const inOrder = openResultOrder();

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
-import { type Context, pipelineOf, reusedForUpdates } from '../../pipeline/stages/stage.ts';
-import type { Original } from '../../pipeline/store/originals/original.ts';
+import { type Context, pipelineOf, reusedForUpdates } from '#pipeline/stages/stage.ts';
+import type { Original } from '#pipeline/store/originals/original.ts';
 
 it('reads a file once for a series of corrections, but again for another store', async () => {
   const original: Original = { path: '', name: 'scan.pdf', sha256: 'a'.repeat(64), size: 1 };

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { openMemoryStore } from '../../pipeline/store/objects/memory.ts';
-import { eventsOfRun, openRunLog } from '../../pipeline/store/records/run-log.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { eventsOfRun, openRunLog } from '#pipeline/store/records/run-log.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 const ended = (seconds: number) => ({ event: 'ended', interrupted: false, seconds }) as const;
 const secondsIn = async (store: ReturnType<typeof openMemoryStore>, run: string): Promise<number[]> =>

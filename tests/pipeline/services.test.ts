@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { configuredServices } from '../../pipeline/config/services.ts';
+import { configuredServices } from '#pipeline/system/config/services.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-services-'));
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));

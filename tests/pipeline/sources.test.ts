@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { listSources } from '../../pipeline/intake/files/listing.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-sources-'));
 const at = (...parts: string[]): string => path.join(scratch, ...parts);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { stageLabels } from '../../pipeline/config/stage-versions.ts';
-import { pipeline } from '../../pipeline/pipeline.ts';
+import { pipeline } from '#pipeline/pipeline.ts';
+import { stageLabels } from '#pipeline/system/config/stage-versions.ts';
 
 describe('the pipeline', () => {
   it('keeps the released stage labels, in order', () => {

@@ -2,15 +2,15 @@
 import * as fc from 'fast-check';
 import { env, InferenceSession, Tensor } from 'onnxruntime-web';
 import { afterAll, describe, expect, it } from 'vitest';
-import { bagNames, featureHash } from '../../extractors/tagger/features/bags.ts';
-import { wordFeatures } from '../../extractors/tagger/features/words.ts';
-import { type Window, windowsOf } from '../../extractors/tagger/windows.ts';
-import { openForward } from '../../pipeline/tagger/forward.ts';
-import { weightsIn } from '../../pipeline/tagger/graph.ts';
-import { openKernels } from '../../pipeline/tagger/kernels/kernels.ts';
-import { linear } from '../../pipeline/tagger/layers.ts';
-import { readModelFiles } from '../../pipeline/tagger/model-files.ts';
-import { segmentPages } from '../../pipeline/workers/extract-pages.ts';
+import { bagNames, featureHash } from '#extractors/tagger/features/bags.ts';
+import { wordFeatures } from '#extractors/tagger/features/words.ts';
+import { type Window, windowsOf } from '#extractors/tagger/windows.ts';
+import { segmentPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { openForward } from '#pipeline/stages/tagger/forward.ts';
+import { weightsIn } from '#pipeline/stages/tagger/graph.ts';
+import { openKernels } from '#pipeline/stages/tagger/kernels/kernels.ts';
+import { linear } from '#pipeline/stages/tagger/layers.ts';
+import { readModelFiles } from '#pipeline/stages/tagger/model-files.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 type Input = Pick<Window, 'bags' | 'form'>;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { scoresPerToken } from '../../extractors/tagger/labels.ts';
-import type { Window } from '../../extractors/tagger/windows.ts';
-import { readModelFiles } from '../../pipeline/tagger/model-files.ts';
-import { installedNetwork, openNetwork } from '../../pipeline/tagger/network.ts';
+import { scoresPerToken } from '#extractors/tagger/labels.ts';
+import type { Window } from '#extractors/tagger/windows.ts';
+import { readModelFiles } from '#pipeline/stages/tagger/model-files.ts';
+import { installedNetwork, openNetwork } from '#pipeline/stages/tagger/network.ts';
 
 /** One sentence of the same word. `row` is the word's row, of which there is one. */
 function windowOf(length: number, row = 0): Window {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { clearTemporaryFolders, host } from '../../pipeline/temporary-folders.ts';
+import { clearTemporaryFolders, host } from '#pipeline/system/temporary-folders.ts';
 import { scratchFolder } from '../scratch.ts';
 
 it('deletes the folders of ended processes, also of one that had the same process id', async () => {

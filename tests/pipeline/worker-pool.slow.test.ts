@@ -1,9 +1,9 @@
 import { setImmediate as dispatched } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import type { WorkerLimits } from '../../pipeline/config/worker-limits.ts';
-import { openOverlappingPool } from '../../pipeline/workers/overlapping-pool.ts';
-import { openWorkerPool } from '../../pipeline/workers/pool.ts';
+import { openOverlappingPool } from '#pipeline/jobs/workers/overlapping-pool.ts';
+import { openWorkerPool } from '#pipeline/jobs/workers/pool.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import type { WorkerLimits } from '#pipeline/system/config/worker-limits.ts';
 
 const program = new URL('./programs/worker.ts', import.meta.url);
 const settings = { store: null, configuration: defaultConfiguration, ocrProcesses: 1 };

@@ -1,11 +1,11 @@
 // A closure hides what was closed and no more, and `show` says what is withheld.
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { recordText } from '../../apps/cli/views/record-view.ts';
-import { signalOf } from '../../extractors/languages/closures/signals.ts';
-import { withheldItems } from '../../extractors/privacy/closures/withheld.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { recordText } from '#apps/cli/views/record-view.ts';
+import { signalOf } from '#extractors/languages/closures/signals.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { openLines } from '../pipeline/corrections/meeting.ts';
 
 /** An outline such as "3! >a ~": `>` is one level down, `~` has no number, and `!` is closed. */

@@ -1,9 +1,9 @@
 // A file name or a web address may abbreviate a masked name, or give the subject of a closed extract.
 import { hash } from 'node:crypto';
 import { afterAll, expect, it } from 'vitest';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
 import { exported, removeFolders } from '../exports/exporting.ts';
 import { decided, meeting, review, storeWith } from '../exports/site/publishing.ts';
 

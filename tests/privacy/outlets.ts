@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import { newKey } from '../../apps/server/access-keys.ts';
+import { newKey } from '#apps/server/access-keys.ts';
 import type { Archive } from '../../index.ts';
 import { end, minutebook, start, starter } from '../apps/command.ts';
 import { connectMcp } from '../apps/mcp-client.ts';

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { paths } from '../../exports/site/paths.ts';
+import { paths } from '#exports/site/paths.ts';
 import { clerkIn, meetings } from '../operations/updates/clerk.ts';
 
 const misdated = { ...meetings.january, day: 'Tuesday 14 January 2024' };

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { chanceOf } from '../../fixtures/chance.ts';
+import { chanceOf } from '#fixtures/chance.ts';
 import { makePdf } from '../apps/command.ts';
 import { openOutlets } from './outlets.ts';
 import { waysOut } from './ways-out.ts';

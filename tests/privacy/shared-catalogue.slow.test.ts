@@ -2,10 +2,10 @@
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, it } from 'vitest';
-import { nothingChecked } from '../../catalogue/protection/boundary.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { selectTables } from '../../exports/tabular/selected-tables.ts';
-import { sql } from '../../operations/tasks/search/sql.ts';
+import { nothingChecked } from '#catalogue/protection/boundary.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { selectTables } from '#exports/tabular/selected-tables.ts';
+import { sql } from '#operations/tasks/sql.ts';
 import { testFolder } from '../catalogue/archive.ts';
 import { storeOf } from '../catalogue/invented.ts';
 

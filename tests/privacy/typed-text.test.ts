@@ -1,15 +1,15 @@
 // Text that a user types into a link edit is public only if no mask covers it.
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { appendEdit, type NewEdit } from '../../catalogue/links/edits/repository.ts';
-import { editFor } from '../../catalogue/links/edits/requests.ts';
-import { nothingChecked } from '../../catalogue/protection/boundary.ts';
-import { maskTestFor } from '../../catalogue/protection/masked-quotes.ts';
-import { readPublicEdits } from '../../catalogue/protection/typed-text.ts';
-import { updateCatalogue } from '../../catalogue/update.ts';
-import { saveCorrection } from '../../pipeline/review/corrections/save.ts';
-import { putArchiveMask } from '../../pipeline/store/edits/archive-masks.ts';
-import type { Edit } from '../../schemas/edits/correction.ts';
+import { appendEdit, type NewEdit } from '#catalogue/links/edits/repository.ts';
+import { editFor } from '#catalogue/links/edits/requests.ts';
+import { nothingChecked } from '#catalogue/protection/boundary.ts';
+import { maskTestFor } from '#catalogue/protection/masked-quotes.ts';
+import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { putArchiveMask } from '#pipeline/store/edits/archive-masks.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
 import { archiveOf, minutes } from '../assist/samples.ts';
 import { reading } from '../catalogue/archive.ts';
 import { keysIn } from '../pipeline/volumes/samples.ts';

@@ -232,7 +232,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'preview in the app',
-    files: ['operations/tasks/documents/public-preview.ts', 'operations/tasks/publication/pdf-preview.ts'],
+    files: ['operations/tasks/publication/preview.ts'],
     reader: 'reviewer',
     ask: (outlets) => eachDocument(outlets, 'review', 'public-view'),
   },

@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, it } from 'vitest';
-import { publishedSchemas } from '../../schemas/publish.ts';
-import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+import { publishedSchemas } from '#schemas/publish.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import { inventedGold } from '../evaluation/invented.ts';
 import { recordFromGold } from '../evaluation/specimen.ts';
 

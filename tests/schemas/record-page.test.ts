@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { issueCode } from '../../schemas/codes.ts';
-import { publishedSchemas } from '../../schemas/publish.ts';
+import { issueCode } from '#schemas/codes.ts';
+import { publishedSchemas } from '#schemas/publish.ts';
 
 const page = fs.readFileSync(path.join(import.meta.dirname, '..', '..', 'docs', 'record.md'), 'utf8');
 

@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { S3Service } from '../../pipeline/config/services.ts';
-import { openS3Store } from '../../pipeline/store/objects/s3/s3.ts';
+import { openS3Store } from '#pipeline/store/objects/s3/s3.ts';
+import type { S3Service } from '#pipeline/system/config/services.ts';
 import { freePort, type Program, requireProgram, type Server, startServer } from './program.ts';
 
 export interface S3Server extends Server {

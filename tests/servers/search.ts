@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Engine } from '../../exports/push/engines.ts';
+import type { Engine } from '#exports/push/engines.ts';
 import { meilisearchKey, startMeilisearch } from './meilisearch.ts';
 import { startOpenSearch } from './opensearch.ts';
 

@@ -6,10 +6,10 @@ import https from 'node:https';
 import net from 'node:net';
 import tls from 'node:tls';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { retryAfter } from '../../pipeline/retry-after.ts';
-import { bytesOf, WebClient } from '../../sources/web/client.ts';
-import { sentNameOf } from '../../sources/web/responses.ts';
-import { parseRobots } from '../../sources/web/robots.ts';
+import { retryAfter } from '#pipeline/system/retry-after.ts';
+import { bytesOf, WebClient } from '#sources/web/client.ts';
+import { sentNameOf } from '#sources/web/responses.ts';
+import { parseRobots } from '#sources/web/robots.ts';
 import { startCouncilSite } from '../servers/council-site.ts';
 
 afterEach(() => void vi.unstubAllEnvs());

@@ -1,6 +1,6 @@
 // What Legistar lists, from invented replies in the shape of the real ones.
 import { describe, expect, it } from 'vitest';
-import { legistar } from '../../sources/systems/legistar.ts';
+import { legistar } from '#sources/systems/legistar.ts';
 
 import { list, listAt, quick, serve } from './systems.ts';
 

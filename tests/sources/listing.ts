@@ -1,8 +1,8 @@
 // Lists an address of a test's own site.
-import { acquireConverter } from '../../pipeline/formats/converter.ts';
-import { listAddress } from '../../sources/list-address.ts';
-import type { WebContext } from '../../sources/source.ts';
-import { WebClient } from '../../sources/web/client.ts';
+import { acquireConverter } from '#pipeline/readers/formats/converter.ts';
+import { listAddress } from '#sources/list-address.ts';
+import type { WebContext } from '#sources/source.ts';
+import { WebClient } from '#sources/web/client.ts';
 
 /** `paths` are those of the entries, and `contents` the documents that the source has made itself. */
 export async function listingAt(address: string, options: Partial<WebContext> = {}) {

@@ -1,8 +1,8 @@
 // A download that drips is given up, and a slow one that keeps coming is not.
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { WebClient } from '../../sources/web/client.ts';
-import { save } from '../../sources/web/responses.ts';
+import { WebClient } from '#sources/web/client.ts';
+import { save } from '#sources/web/responses.ts';
 import { scratchFolder } from '../scratch.ts';
 import { startCouncilSite } from '../servers/council-site.ts';
 

@@ -1,12 +1,12 @@
 // No address in the reply of an agenda system gets past the guard or robots.txt.
 import net from 'node:net';
 import { expect, it, vi } from 'vitest';
-import { acquireConverter } from '../../pipeline/formats/converter.ts';
-import { download } from '../../sources/download.ts';
-import { listAddress } from '../../sources/list-address.ts';
-import { WebClient } from '../../sources/web/client.ts';
-import { failureAt } from '../../sources/web/failures.ts';
-import type { Network } from '../../sources/web/guard.ts';
+import { acquireConverter } from '#pipeline/readers/formats/converter.ts';
+import { download } from '#sources/download.ts';
+import { listAddress } from '#sources/list-address.ts';
+import { WebClient } from '#sources/web/client.ts';
+import { failureAt } from '#sources/web/failures.ts';
+import type { Network } from '#sources/web/guard.ts';
 import { startMock } from '../servers/mock.ts';
 
 const portal = 'http://portal.invalid';

@@ -1,10 +1,10 @@
 // What each agenda system lists, from invented replies in the shape of the real ones.
 import { describe, expect, it } from 'vitest';
-import { bodiesOf, isWanted } from '../../sources/filters.ts';
-import type { WebContext } from '../../sources/source.ts';
-import { bodyInTitle } from '../../sources/systems/body-names.ts';
-import { firstAgenda } from '../../sources/systems/firstagenda.ts';
-import { portalsOf } from '../../sources/systems/portals.ts';
+import { bodiesOf, isWanted } from '#sources/filters.ts';
+import type { WebContext } from '#sources/source.ts';
+import { bodyInTitle } from '#sources/systems/body-names.ts';
+import { firstAgenda } from '#sources/systems/firstagenda.ts';
+import { portalsOf } from '#sources/systems/portals.ts';
 import { sitePage } from '../servers/council-site.ts';
 import { danishMeetings, startFirstAgenda } from '../servers/firstagenda.ts';
 import { type MockResponse, startMock } from '../servers/mock.ts';

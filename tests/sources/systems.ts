@@ -1,10 +1,10 @@
-import { acquireConverter } from '../../pipeline/formats/converter.ts';
-import { statusColumn } from '../../schemas/edits/supplied.ts';
-import { listAddress } from '../../sources/list-address.ts';
-import type { WebContext } from '../../sources/source.ts';
-import { listSystem } from '../../sources/systems/listing.ts';
-import type { AgendaSystem, Location } from '../../sources/systems/system.ts';
-import { WebClient } from '../../sources/web/client.ts';
+import { acquireConverter } from '#pipeline/readers/formats/converter.ts';
+import { statusColumn } from '#schemas/edits/supplied.ts';
+import { listAddress } from '#sources/list-address.ts';
+import type { WebContext } from '#sources/source.ts';
+import { listSystem } from '#sources/systems/listing.ts';
+import type { AgendaSystem, Location } from '#sources/systems/system.ts';
+import { WebClient } from '#sources/web/client.ts';
 import { type MockResponse, startMock } from '../servers/mock.ts';
 
 export const listAt = (system: AgendaSystem, location: Location, options: Partial<WebContext> = {}) =>

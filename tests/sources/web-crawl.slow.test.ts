@@ -1,10 +1,10 @@
 // What is found on the kinds of pages that councils have, and what is left alone.
 import net from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { openStore } from '../../pipeline/store/objects/address.ts';
-import { WebDelivery, type WebOptions } from '../../sources/delivery.ts';
-import { withoutSecrets } from '../../sources/web/address.ts';
-import { type Network, systemNetwork } from '../../sources/web/guard.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { WebDelivery, type WebOptions } from '#sources/delivery.ts';
+import { withoutSecrets } from '#sources/web/address.ts';
+import { type Network, systemNetwork } from '#sources/web/guard.ts';
 import { sitePage, startCouncilSite } from '../servers/council-site.ts';
 
 async function find(address: string, options: Partial<WebOptions> = {}) {

@@ -1,13 +1,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { finding } from '../../evaluation/archives/scores.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { archiveTable } from '../../training/accuracy/archives.ts';
-import { documentedModelCell } from '../../training/accuracy/expectations.ts';
-import { keyedDecisions } from '../../training/accuracy/gold-key.ts';
-import { type Figures, rangeOf, writeFigures } from '../../training/accuracy/pages.ts';
-import { type Choice, planOf } from '../../training/accuracy/plan.ts';
+import { finding } from '#evaluation/archives/scores.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { archiveTable } from '#training/accuracy/archives.ts';
+import { documentedModelCell } from '#training/accuracy/expectations.ts';
+import { keyedDecisions } from '#training/accuracy/gold-key.ts';
+import { type Figures, rangeOf, writeFigures } from '#training/accuracy/pages.ts';
+import { type Choice, planOf } from '#training/accuracy/plan.ts';
 import { scratchFolder } from '../scratch.ts';
 
 const pagesIn = (root: string) => ({

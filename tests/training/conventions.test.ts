@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { chanceOf } from '../../fixtures/chance.ts';
-import { inOtherConventions } from '../../training/data/conventions.ts';
-import { parseSource } from '../../training/data/markup.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { inOtherConventions } from '#training/data/conventions.ts';
+import { parseSource } from '#training/data/markup.ts';
 
 const folder = path.join(import.meta.dirname, '..', '..', 'training', 'minutes');
 

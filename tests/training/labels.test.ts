@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import { inventedPages } from '../../training/data/invented.ts';
-import { labelsAt } from '../../training/data/placed-labels.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { inventedPages } from '#training/data/invented.ts';
+import { labelsAt } from '#training/data/placed-labels.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
 it('finds a label by the points of its first and last character, also within a word', async () => {

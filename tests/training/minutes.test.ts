@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { attributes } from '../../extractors/tagger/labels.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import { inventedPages } from '../../training/data/invented.ts';
-import { parseSource } from '../../training/data/markup.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { inventedPages } from '#training/data/invented.ts';
+import { parseSource } from '#training/data/markup.ts';
 
 const source = `# <org>Eastby Rowing Club</org>
 | **Present:** | <p present chair>Alma Quill</p> // <p remote member>Bruno Marlow</p> |

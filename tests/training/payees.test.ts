@@ -1,10 +1,10 @@
 // The fit of the payee ranker, and what its committed files may hold.
 import { expect, it } from 'vitest';
-import { bestName } from '../../extractors/assemble/details/payees/ranker.ts';
+import { bestName } from '#extractors/assemble/details/payees/ranker.ts';
+import { type Example, labelledFiles } from '#training/payees/examples.ts';
+import { fitRanker } from '#training/payees/fit.ts';
+import { heldOutWeights, scoreOf } from '#training/payees/held-out.ts';
 import weights from '../../extractors/assemble/details/payees/weights.json' with { type: 'json' };
-import { type Example, labelledFiles } from '../../training/payees/examples.ts';
-import { fitRanker } from '../../training/payees/fit.ts';
-import { heldOutWeights, scoreOf } from '../../training/payees/held-out.ts';
 
 const [far, near] = [
   { start: 0, end: 4 },

@@ -1,7 +1,7 @@
 // The frozen store 0.11.0-batch (see fixtures/stores/README.md). These expectations must hold for every later release.
 import { expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { decisionsOf } from '../assist/samples.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';

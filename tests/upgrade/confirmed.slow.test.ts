@@ -1,8 +1,8 @@
 // The frozen store 0.11.0-confirmed (see fixtures/stores/README.md). servers.integration.test.ts tests its notification.
 import { expect, it } from 'vitest';
-import { findProfile, readStoredProfile } from '../../pipeline/profiles/repository.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { findProfile, readStoredProfile } from '#pipeline/stages/profiles/repository.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { cliFor, copyFrozen } from './frozen-store.ts';
 

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { revisedPdf } from '../../pipeline/formats/revised-pdf.ts';
-import { storedPages, streamsOf } from '../../pipeline/formats/sandboxed/revision/stored-pdf.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { revisedPdf } from '#pipeline/readers/formats/revised-pdf.ts';
+import { storedPages, streamsOf } from '#pipeline/readers/formats/sandboxed/revision/stored-pdf.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';
 

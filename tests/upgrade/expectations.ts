@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { type MinutesRecord, minutesRecord } from '../../schemas/record.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import type { Site } from '../apps/server/site.ts';
 import { sha256 } from '../pipeline/samples.ts';
 import { type Cli, firstBatch, ids, newFolder, oldVersions, savedCursor } from './frozen-store.ts';

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { describeBuild } from '../../pipeline/config/build.ts';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { stageLabels } from '../../pipeline/config/stage-versions.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { describeBuild } from '#pipeline/system/config/build.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { stageLabels } from '#pipeline/system/config/stage-versions.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { openSite } from '../apps/server/site.ts';
 import {

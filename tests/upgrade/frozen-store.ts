@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { defaultConfiguration } from '../../pipeline/config/configuration.ts';
-import { buildWith } from '../../pipeline/config/current-build.ts';
-import { errorTable } from '../../pipeline/errors.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 import { end, minutebook, start } from '../apps/command.ts';
 import { scratchFolder } from '../scratch.ts';
 import { publicChanges, readMeetings } from './public-text.ts';

@@ -1,7 +1,7 @@
 // The frozen store 0.11.0-links (see fixtures/stores/README.md).
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { testFolder, updated } from '../catalogue/archive.ts';
 import { lines } from '../catalogue/club.ts';
 import { cliFor, copyFrozen } from './frozen-store.ts';

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { groupOf, listJobs, usageOf } from '../../assist/runs/jobs.ts';
-import { readTrials } from '../../learning/store/trials.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { groupOf, listJobs, usageOf } from '#assist/runs/jobs.ts';
+import { readTrials } from '#learning/store/trials.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { decisionsOf } from '../assist/samples.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';

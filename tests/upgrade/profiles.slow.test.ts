@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { openLearner } from '../../learning/store/learner.ts';
-import { openStore } from '../../pipeline/store/objects/address.ts';
+import { openLearner } from '#learning/store/learner.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
 import { withAnswers } from '../answers.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { cliFor, ids, newFolder, pdfOf } from './frozen-store.ts';

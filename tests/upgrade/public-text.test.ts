@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { extractPages } from '../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { documentOf } from '../extractors/typeset.ts';
 import { testsOf } from '../levels/files.ts';
 import { openMeeting } from '../pipeline/corrections/meeting.ts';

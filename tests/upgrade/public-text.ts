@@ -1,11 +1,11 @@
 // Compares the public text of a store before and after an upgrade. frozen-store.ts does so for every frozen store.
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import { publicDocumentOf } from '../../pipeline/public/document.ts';
-import { restrictionsOf } from '../../pipeline/public/restrictions.ts';
-import { publicView, readPublicView } from '../../pipeline/public/view.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { readText } from '../../pipeline/store/records/repository.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicDocumentOf } from '#pipeline/public/document.ts';
+import { restrictionsOf } from '#pipeline/public/restrictions.ts';
+import { publicView, readPublicView } from '#pipeline/public/view.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readText } from '#pipeline/store/records/repository.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { assumeProtected } from '../protected.ts';
 import { droppedWords } from './dropped-words.ts';

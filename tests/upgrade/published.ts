@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { readAnswers } from '../../pipeline/store/edits/publication-answers.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { readAnswers } from '#pipeline/store/edits/publication-answers.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { cliFor, copyFrozen, frozen, newFolder } from './frozen-store.ts';
 import { type Meeting, publicChanges, readMeetings } from './public-text.ts';
 

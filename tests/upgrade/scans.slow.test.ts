@@ -1,10 +1,10 @@
 // The frozen store 0.12.0-scans (see fixtures/stores/README.md), on a machine without the OCR models.
 // These expectations must hold for every later release.
 import { expect, it } from 'vitest';
-import { publicDocumentOf } from '../../pipeline/public/document.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { readText } from '../../pipeline/store/records/repository.ts';
+import { publicDocumentOf } from '#pipeline/public/document.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { readText } from '#pipeline/store/records/repository.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { cliFor, copyFrozen } from './frozen-store.ts';
 import { stringsIn } from './public-text.ts';

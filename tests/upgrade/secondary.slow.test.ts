@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { publicView } from '../../pipeline/public/view.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { readText } from '../../pipeline/store/records/repository.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { readText } from '#pipeline/store/records/repository.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { cliFor, newFolder } from './frozen-store.ts';

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, it, onTestFinished } from 'vitest';
-import { openRequests } from '../../pipeline/store/objects/s3/requests.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
 import { startS3 } from '../servers/s3.ts';
 import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';
 

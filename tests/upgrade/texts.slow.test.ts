@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { openArchive } from '../../operations/archive/archive.ts';
-import { revisedPdf } from '../../pipeline/formats/revised-pdf.ts';
-import { storedPages, streamsOf } from '../../pipeline/formats/sandboxed/revision/stored-pdf.ts';
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { keys } from '../../pipeline/store/objects/keys.ts';
+import { openArchive } from '#operations/archive/archive.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { revisedPdf } from '#pipeline/readers/formats/revised-pdf.ts';
+import { storedPages, streamsOf } from '#pipeline/readers/formats/sandboxed/revision/stored-pdf.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
 import { withAnswers } from '../answers.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';

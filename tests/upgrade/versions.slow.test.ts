@@ -3,11 +3,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { buildStatus } from '../../operations/services/builds/schemas.ts';
-import { readRemembered } from '../../operations/services/model/remembered.ts';
-import { listSources } from '../../pipeline/intake/files/listing.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { correctionState } from '../../schemas/edits/correction.ts';
+import { buildStatus } from '#operations/services/builds/schemas.ts';
+import { readRemembered } from '#operations/services/model/remembered.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { correctionState } from '#schemas/edits/correction.ts';
 import { withAnswers } from '../answers.ts';
 import { openSite } from '../apps/server/site.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';

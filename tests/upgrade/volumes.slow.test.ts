@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { isCleared } from '../../pipeline/public/clearance.ts';
-import { publicDocumentOf } from '../../pipeline/public/document.ts';
-import { publicView } from '../../pipeline/public/view.ts';
-import { readInputs } from '../../pipeline/store/edits/repository.ts';
-import { openFolderStore } from '../../pipeline/store/objects/folder.ts';
-import { readText } from '../../pipeline/store/records/repository.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicDocumentOf } from '#pipeline/public/document.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { readText } from '#pipeline/store/records/repository.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { meetingsIn } from '../pipeline/volumes/samples.ts';
 import { cliFor, newFolder } from './frozen-store.ts';

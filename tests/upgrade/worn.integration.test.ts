@@ -1,6 +1,6 @@
 // The frozen store 0.11.0-worn (see fixtures/stores/README.md). These expectations must hold for every later release.
 import { expect, it } from 'vitest';
-import { isCleared } from '../../pipeline/public/clearance.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
 import { testModels } from '../pipeline/ocr/paddle/test-models.ts';
 import { cliFor, copyFrozen, newFolder } from './frozen-store.ts';
 import { changeCachedOcr, expectEditsHold, expectInkCovered, readWorn, scrambled } from './worn-scan.ts';

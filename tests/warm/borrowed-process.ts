@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
-import type { Reply, Request } from '../../pipeline/processes/protocol.ts';
+import type { Reply, Request } from '#pipeline/system/processes/protocol.ts';
 import { type Borrow, hostsFolder, receive, send } from './hosts.ts';
 
 interface Host {

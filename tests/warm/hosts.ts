@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import { deserialize, serialize } from 'node:v8';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 
 /** Holds the socket of each idle host. Empty if processes are not shared. */
 export const hostsFolder = process.env.MINUTEBOOK_TEST_HOSTS ?? '';

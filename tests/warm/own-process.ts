@@ -2,8 +2,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 import v8 from 'node:v8';
-import type { Converter } from '../../pipeline/formats/converter.ts';
-import { stopSignals } from '../../pipeline/stop-signals.ts';
+import type { Converter } from '#pipeline/readers/formats/converter.ts';
+import { stopSignals } from '#pipeline/system/stop-signals.ts';
 import { setEnvironment } from '../environment.ts';
 
 type StreamName = 'stdout' | 'stderr';
@@ -66,7 +66,7 @@ let converter: Converter | undefined;
 
 /** While it is held, the commands of a test file share the converter's process. */
 async function holdConverter(): Promise<void> {
-  converter ??= await (await import('../../pipeline/formats/converter.ts')).acquireConverter();
+  converter ??= await (await import('#pipeline/readers/formats/converter.ts')).acquireConverter();
 }
 
 export async function releaseConverter(): Promise<void> {
@@ -85,7 +85,7 @@ export async function runInOwnProcess(
   const undo = [enter(cwd, env), captureOutput('stdout'), captureOutput('stderr'), ignoreHeapFlags()];
   try {
     await holdConverter();
-    const { runCommandLine } = await import('../../apps/cli/run.ts');
+    const { runCommandLine } = await import('#apps/cli/run.ts');
     await command.run(onOutput, () => runCommandLine(args));
     return Number(process.exitCode ?? 0);
   } finally {

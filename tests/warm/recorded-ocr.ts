@@ -2,7 +2,7 @@
 import childProcess, { type SpawnOptions } from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 
 const ocrProgram = path.join(packageRoot, 'dist', 'ocr.js');
 const replay = import.meta.resolve('./programs/replay-tesseract.ts');

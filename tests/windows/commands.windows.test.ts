@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { type Ended, minutebook as onLinux } from '../apps/command.ts';
 import { openWine, programFolder, type Wine, windowsCli, windowsFolder } from './wine.ts';
 

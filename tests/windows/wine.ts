@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { portableFiles } from '../../scripts/portable.ts';
+import { portableFiles } from '#scripts/portable.ts';
 import type { Ended } from '../apps/command.ts';
 import { placeFiles } from '../package/place-files.ts';
 

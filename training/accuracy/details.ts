@@ -1,8 +1,8 @@
 // Scores the details of decisions against NAME.details.json, as a Markdown table of totals.
 import fs from 'node:fs';
-import { compareDetails, detailLabels } from '../../evaluation/details.ts';
-import { f1, precision, recall, type Tally } from '../../evaluation/tally.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import { compareDetails, detailLabels } from '#evaluation/details.ts';
+import { f1, precision, recall, type Tally } from '#evaluation/tally.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { markdownTable, points } from '../score-table.ts';
 
 interface Detailed {

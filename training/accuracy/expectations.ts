@@ -2,12 +2,12 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { countedCells, registerFigures, trained, unseenFile } from '../../bench/benchmark/figures.ts';
-import type { Build } from '../../bench/compare/builds.ts';
-import { archivesIn, copyOf, importArchive, runMinutebook, updateCatalogue } from '../../bench/compare/readings.ts';
-import type { FileKey } from '../../evaluation/archives/key.ts';
-import { requireData } from '../../evaluation/data-folder.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { countedCells, registerFigures, trained, unseenFile } from '#bench/benchmark/figures.ts';
+import type { Build } from '#bench/compare/builds.ts';
+import { archivesIn, copyOf, importArchive, runMinutebook, updateCatalogue } from '#bench/compare/readings.ts';
+import type { FileKey } from '#evaluation/archives/key.ts';
+import { requireData } from '#evaluation/data-folder.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { markdownTable } from '../score-table.ts';
 import { businessCells, type ImportOptions, scoreStore, type Verdicts } from './archives.ts';
 import { goldKeys } from './gold-key.ts';

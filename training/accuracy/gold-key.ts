@@ -1,10 +1,10 @@
 // Rewrites gold records as the keys of an archive, so that the archives' scorer can measure their decisions.
 import fs from 'node:fs';
 import path from 'node:path';
-import { neutralOutcomes } from '../../evaluation/archives/business.ts';
-import type { FileKey, KeyedDecision } from '../../evaluation/archives/key.ts';
-import { type GoldRecord, goldRecord } from '../../schemas/learning/gold.ts';
-import type { Outcome } from '../../schemas/record.ts';
+import { neutralOutcomes } from '#evaluation/archives/business.ts';
+import type { FileKey, KeyedDecision } from '#evaluation/archives/key.ts';
+import { type GoldRecord, goldRecord } from '#schemas/learning/gold.ts';
+import type { Outcome } from '#schemas/record.ts';
 
 /** A key has fewer outcomes than a record. */
 const broader: Partial<Record<Outcome, Outcome>> = {

@@ -1,8 +1,8 @@
 // Reads the keys that come with an archive of the real minutes. Unlike the benchmark's, they hold text and names.
 import fs from 'node:fs';
 import path from 'node:path';
-import type { ChairedMeeting } from '../../evaluation/archives/chairs.ts';
-import { type FileKey, textKey } from '../../evaluation/archives/key.ts';
+import type { ChairedMeeting } from '#evaluation/archives/chairs.ts';
+import { type FileKey, textKey } from '#evaluation/archives/key.ts';
 
 interface InFile {
   readonly file: string;

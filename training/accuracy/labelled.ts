@@ -1,17 +1,17 @@
 // Scores minutes that have gold records.
 import fs from 'node:fs';
 import path from 'node:path';
-import type { Sample } from '../../evaluation/calibration/fit.ts';
-import { calibrationTables } from '../../evaluation/calibration/report.ts';
-import { compareRecord } from '../../evaluation/comparison.ts';
-import { withoutConsentEntries } from '../../evaluation/consent-entries.ts';
-import type { PageReader } from '../../evaluation/read-pages.ts';
-import { f1, type Group, overall, sum, type Tallies } from '../../evaluation/tally.ts';
-import type { CalibrationTable } from '../../extractors/confidence/confidence.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import type { Network } from '../../pipeline/tagger/network.ts';
-import { extractDraft } from '../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import type { Sample } from '#evaluation/calibration/fit.ts';
+import { calibrationTables } from '#evaluation/calibration/report.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { withoutConsentEntries } from '#evaluation/consent-entries.ts';
+import type { PageReader } from '#evaluation/read-pages.ts';
+import { f1, type Group, overall, sum, type Tallies } from '#evaluation/tally.ts';
+import type { CalibrationTable } from '#extractors/confidence/confidence.ts';
+import { extractDraft } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Network } from '#pipeline/stages/tagger/network.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { recordOf } from '../cross-validation.ts';
 import { typesettings } from '../data/corpus.ts';
 import { inventedPages } from '../data/invented.ts';

@@ -1,7 +1,7 @@
 // Writes measured figures between their markers in the README and the docs.
 import fs from 'node:fs';
 import path from 'node:path';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 /** Markdown, by the name in its marker. */
 export type Figures = Readonly<Record<string, string>>;

@@ -1,7 +1,7 @@
 // Scores the held-out synthetic passages.
 import path from 'node:path';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { closureRates } from '../../tests/extractors/closures/rates.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { closureRates } from '#tests/extractors/closures/rates.ts';
 import { markdownTable } from '../score-table.ts';
 import type { Figures } from './pages.ts';
 import { type Scorers, scoreNotations } from './scorers.ts';

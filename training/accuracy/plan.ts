@@ -1,5 +1,5 @@
 // Chooses the parts that `npm run accuracy` measures, and whether their figures belong in the docs.
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { Sources } from '../options.ts';
 
 export const parts = [

@@ -2,9 +2,9 @@
 // Only their numbers leave this file, never the errors that they list.
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
-import { requireData } from '../../evaluation/data-folder.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
+import { requireData } from '#evaluation/data-folder.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export interface Scorers {
   readonly data: string;

@@ -1,10 +1,10 @@
 // Scores the records of whole archive volumes against their lists of meetings. It prints only totals.
 import fs from 'node:fs';
 import path from 'node:path';
-import { requireData } from '../../evaluation/data-folder.ts';
-import type { PageReader } from '../../evaluation/read-pages.ts';
-import { type DateScores, scoreDates } from '../../evaluation/volumes.ts';
-import { extractMeetings } from '../../pipeline/workers/extract-pages.ts';
+import { requireData } from '#evaluation/data-folder.ts';
+import type { PageReader } from '#evaluation/read-pages.ts';
+import { type DateScores, scoreDates } from '#evaluation/volumes.ts';
+import { extractMeetings } from '#pipeline/jobs/workers/extract-pages.ts';
 import { cachedPages } from '../data/page-cache.ts';
 import type { Folders } from '../options.ts';
 import { markdownTable } from '../score-table.ts';

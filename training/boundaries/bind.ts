@@ -1,7 +1,7 @@
 // Joins single meetings into a volume whose openings are known.
-import type { Line } from '../../extractors/layout/model.ts';
-import { gapAbove, type RowText, type TextRow } from '../../extractors/meetings/rows.ts';
-import type { Chance } from '../../fixtures/chance.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import { gapAbove, type RowText, type TextRow } from '#extractors/meetings/rows.ts';
+import type { Chance } from '#fixtures/chance.ts';
 
 export interface LabelledVolume {
   readonly set: string;

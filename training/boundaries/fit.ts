@@ -1,7 +1,7 @@
 // Fits a logistic regression to hashed features with AdaGrad. Seeded.
-import { weightUnit } from '../../extractors/meetings/model/installed.ts';
-import { type Feature, type FittedWeights, probabilityOf } from '../../extractors/meetings/model/linear.ts';
-import { chanceOf } from '../../fixtures/chance.ts';
+import { weightUnit } from '#extractors/meetings/model/installed.ts';
+import { type Feature, type FittedWeights, probabilityOf } from '#extractors/meetings/model/linear.ts';
+import { chanceOf } from '#fixtures/chance.ts';
 
 export interface Example {
   readonly features: readonly Feature[];

@@ -1,10 +1,10 @@
 // Typesets a transcribed year line by line, in the ways in which users import one. These files are only scored.
-import { layOut } from '../../extractors/layout/lay-out.ts';
-import { rowTextOf } from '../../extractors/meetings/rows.ts';
-import { chanceOf } from '../../fixtures/chance.ts';
-import { plainTextPages } from '../../pipeline/formats/sandboxed/plain-text.ts';
-import { a4, pitch, type TextPage, type TypedLine } from '../../pipeline/formats/sandboxed/text-pdf.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { rowTextOf } from '#extractors/meetings/rows.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { plainTextPages } from '#pipeline/readers/formats/sandboxed/plain-text.ts';
+import { a4, pitch, type TextPage, type TypedLine } from '#pipeline/readers/formats/sandboxed/text-pdf.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { parseSource } from '../data/markup.ts';
 import { randomStyle } from '../data/styles.ts';
 import { typeset } from '../data/typeset.ts';

@@ -1,6 +1,6 @@
 // Reports how the boundary model splits the files of organisations that it has not seen.
-import { findHeaders } from '../../extractors/meetings/boundaries.ts';
-import type { SplitModel } from '../../extractors/meetings/model/linear.ts';
+import { findHeaders } from '#extractors/meetings/boundaries.ts';
+import type { SplitModel } from '#extractors/meetings/model/linear.ts';
 import { markdownTable } from '../score-table.ts';
 import type { LabelledVolume } from './bind.ts';
 

@@ -1,7 +1,7 @@
 // `npm run train:boundaries`: trains the model that splits volumes, or with `--score` measures the installed one.
 import os from 'node:os';
-import { openPageReader } from '../../evaluation/read-pages.ts';
-import { portableConfiguration } from '../../pipeline/config/configuration.ts';
+import { openPageReader } from '#evaluation/read-pages.ts';
+import { portableConfiguration } from '#pipeline/system/config/configuration.ts';
 import { commandWithFolders, type Folders, runCommand } from '../options.ts';
 import { volumeAccuracy } from './accuracy.ts';
 import { trainBoundaries } from './train.ts';

@@ -1,19 +1,19 @@
 // Trains the model that finds the meetings of a volume, and cross-validates it by organisation.
 import fs from 'node:fs';
 import path from 'node:path';
-import type { PageReader } from '../../evaluation/read-pages.ts';
-import { dateCandidates } from '../../extractors/meetings/model/date-features.ts';
-import { weightUnit } from '../../extractors/meetings/model/installed.ts';
+import type { PageReader } from '#evaluation/read-pages.ts';
+import { dateCandidates } from '#extractors/meetings/model/date-features.ts';
+import { weightUnit } from '#extractors/meetings/model/installed.ts';
 import {
   type FittedWeights,
   featureOf,
   type SplitModel,
   scoreOf,
   type Weights,
-} from '../../extractors/meetings/model/linear.ts';
-import { isCandidate, openingFeatures } from '../../extractors/meetings/model/opening-features.ts';
-import { candidatesOf, describe, peakRows, sequenceFeatures } from '../../extractors/meetings/model/sequence.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+} from '#extractors/meetings/model/linear.ts';
+import { isCandidate, openingFeatures } from '#extractors/meetings/model/opening-features.ts';
+import { candidatesOf, describe, peakRows, sequenceFeatures } from '#extractors/meetings/model/sequence.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import type { Folders } from '../options.ts';
 import type { LabelledVolume } from './bind.ts';
 import { labelledFiles } from './data.ts';

@@ -1,6 +1,6 @@
 // Makes training volumes of the labelled files.
-import type { TextRow } from '../../extractors/meetings/rows.ts';
-import { chanceOf } from '../../fixtures/chance.ts';
+import type { TextRow } from '#extractors/meetings/rows.ts';
+import { chanceOf } from '#fixtures/chance.ts';
 import { bind, type LabelledVolume } from './bind.ts';
 
 /** Meetings in a volume of invented minutes. */

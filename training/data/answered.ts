@@ -1,16 +1,16 @@
 // Extracts labelled minutes again with the answers that a store holds for them, without profiles or corrections.
 import { hash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import type { GoldDocument } from '../../evaluation/gold-set.ts';
-import { annotateFound, annotateInputs, type Found } from '../../extractors/annotators/annotators.ts';
-import { draftRecord } from '../../extractors/annotators/model/acceptance.ts';
-import { assemble } from '../../extractors/assemble/assemble.ts';
-import type { Draft } from '../../extractors/assemble/draft.ts';
-import { readMeeting } from '../../pipeline/meeting-pages.ts';
-import type { Store } from '../../pipeline/store/objects/store.ts';
-import { documentState } from '../../pipeline/store/records/repository.ts';
-import { extractRuleFacts, extractWithCandidates } from '../../pipeline/workers/extract-pages.ts';
-import type { MinutesRecord } from '../../schemas/record.ts';
+import type { GoldDocument } from '#evaluation/gold-set.ts';
+import { annotateFound, annotateInputs, type Found } from '#extractors/annotators/annotators.ts';
+import { draftRecord } from '#extractors/annotators/model/acceptance.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { extractRuleFacts, extractWithCandidates } from '#pipeline/jobs/workers/extract-pages.ts';
+import { readMeeting } from '#pipeline/public/meeting-pages.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** Null unless the store has the PDF as one meeting that was sent to a model. */
 export async function extractAnswered(

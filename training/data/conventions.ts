@@ -1,5 +1,5 @@
 // Rewrites the markup of invented minutes in other conventions, so that the network sees one text under many.
-import type { Chance } from '../../fixtures/chance.ts';
+import type { Chance } from '#fixtures/chance.ts';
 import { type ConventionWords, conventionWords } from './convention-words.ts';
 
 /** Each element is a paragraph, or several that a tag spans. */

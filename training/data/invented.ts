@@ -1,12 +1,12 @@
 // Typesets invented minutes in a seeded style, and finds their labels in the text that the product reads.
-import { resolveAnchor } from '../../extractors/annotations/anchor.ts';
-import { spansIn } from '../../extractors/annotations/spans.ts';
-import type { Annotated } from '../../extractors/assemble/draft.ts';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import { contextRoles, type Label, type Labels, type Role } from '../../extractors/tagger/labels.ts';
-import { type Span, trimmed } from '../../extractors/text/span.ts';
-import { chanceOf } from '../../fixtures/chance.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import { resolveAnchor } from '#extractors/annotations/anchor.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { contextRoles, type Label, type Labels, type Role } from '#extractors/tagger/labels.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { parseSource, type Source, type Tag } from './markup.ts';
 import { countLabels, numberLabel } from './parts.ts';
 import { degraded, type PageStyle, randomStyle, restyled, transcribed } from './styles.ts';

@@ -1,5 +1,5 @@
 // Builds a gold record from the inline labels of synthetic minutes, without running any extraction code.
-import { type GoldRecord, goldRecord } from '../../schemas/learning/gold.ts';
+import { type GoldRecord, goldRecord } from '#schemas/learning/gold.ts';
 import { parseSource, type Tag } from './markup.ts';
 
 const fields = ['organization', 'body', 'number', 'location', 'date', 'startTime', 'endTime'];

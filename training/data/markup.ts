@@ -1,7 +1,7 @@
 // Parses invented minutes: plain text with inline labels. The format is described in training/README.md.
 import * as z from 'zod';
-import type { Role } from '../../extractors/tagger/labels.ts';
-import type { Span } from '../../extractors/text/span.ts';
+import type { Role } from '#extractors/tagger/labels.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export interface Tag extends Span {
   readonly role: Role;

@@ -2,14 +2,14 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { alignGold } from '../../evaluation/alignment/align.ts';
-import { type GoldDocument, readGold } from '../../evaluation/gold-set.ts';
-import type { PageReader } from '../../evaluation/read-pages.ts';
-import { alignedCounts } from '../../learning/profile/example.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { extractRuleFacts } from '../../pipeline/workers/extract-pages.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import { alignGold } from '#evaluation/alignment/align.ts';
+import { type GoldDocument, readGold } from '#evaluation/gold-set.ts';
+import type { PageReader } from '#evaluation/read-pages.ts';
+import { alignedCounts } from '#learning/profile/example.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { cachedPages } from './page-cache.ts';
 
 export interface OwnGold extends GoldDocument {

@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import fs from 'node:fs/promises';
 import path from 'node:path';
-import type { PageReader } from '../../evaluation/read-pages.ts';
-import { sourcesOfFile } from '../../pipeline/intake/files/listing.ts';
-import { openSource } from '../../pipeline/intake/files/open.ts';
-import { readLimits } from '../../pipeline/limits.ts';
-import type { MeetingRange } from '../../schemas/edits/input.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import type { PageReader } from '#evaluation/read-pages.ts';
+import { sourcesOfFile } from '#pipeline/jobs/intake/files/listing.ts';
+import { openSource } from '#pipeline/jobs/intake/files/open.ts';
+import { readLimits } from '#pipeline/system/limits.ts';
+import type { MeetingRange } from '#schemas/edits/input.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 
 /** Entries never expire: delete the cache after a change to the PDF reader or to OCR. */
 export async function cachedPages(

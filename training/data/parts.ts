@@ -1,12 +1,12 @@
 // Labels the numbers of items and the counts of votes, which the sources give as values and not as spans.
-import { countedOptions } from '../../extractors/annotations/annotation.ts';
-import { tokenize, tokensOf } from '../../extractors/annotations/quotes.ts';
-import { hull, indexAfter, spansIn } from '../../extractors/annotations/spans.ts';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import { countAt } from '../../extractors/parse/votes/vote-text.ts';
-import type { Label } from '../../extractors/tagger/labels.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { GoldVote } from '../../schemas/learning/gold.ts';
+import { countedOptions } from '#extractors/annotations/annotation.ts';
+import { tokenize, tokensOf } from '#extractors/annotations/quotes.ts';
+import { hull, indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { countAt } from '#extractors/parse/votes/vote-text.ts';
+import type { Label } from '#extractors/tagger/labels.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { GoldVote } from '#schemas/learning/gold.ts';
 
 /** Words between a number and its title: room for a case number. */
 const numberReach = 8;

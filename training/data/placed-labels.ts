@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { wordsAt } from '../../extractors/annotations/anchor.ts';
-import { detailRoles } from '../../extractors/annotations/details.ts';
-import type { Layout } from '../../extractors/layout/model.ts';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import { contextRoles, type Label, type Role, roles } from '../../extractors/tagger/labels.ts';
+import { wordsAt } from '#extractors/annotations/anchor.ts';
+import { detailRoles } from '#extractors/annotations/details.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { contextRoles, type Label, type Role, roles } from '#extractors/tagger/labels.ts';
 import { labelsFor } from './invented.ts';
 import { tagRoles } from './markup.ts';
 

@@ -2,12 +2,12 @@
 
 import fs from 'node:fs';
 import * as z from 'zod';
-import { overlap } from '../../extractors/annotations/spans.ts';
-import { pageAt } from '../../extractors/layout/evidence.ts';
-import type { Segmented } from '../../extractors/outline/model.ts';
-import { type Label, roles } from '../../extractors/tagger/labels.ts';
-import type { Span } from '../../extractors/text/span.ts';
-import type { GoldRecord } from '../../schemas/learning/gold.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import { pageAt } from '#extractors/layout/evidence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Label, roles } from '#extractors/tagger/labels.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { GoldRecord } from '#schemas/learning/gold.ts';
 import { countLabels, numberLabel } from './parts.ts';
 
 const quotedSpan = z.object({

@@ -1,6 +1,6 @@
 // Draws a page style at random, and restyles or degrades the text of invented minutes to match.
-import type { Span } from '../../extractors/text/span.ts';
-import type { Chance } from '../../fixtures/chance.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Chance } from '#fixtures/chance.ts';
 import { emphasis, type Source } from './markup.ts';
 
 /** Lengths are in points. */

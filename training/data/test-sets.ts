@@ -1,10 +1,10 @@
 // Lists the real minutes on which the product is scored.
 import path from 'node:path';
-import type { Sample } from '../../evaluation/calibration/fit.ts';
-import { readGold } from '../../evaluation/gold-set.ts';
-import { isHeldOut } from '../../evaluation/held-out.ts';
-import type { PageReader } from '../../evaluation/read-pages.ts';
-import type { ReadDocument } from '../../schemas/pages.ts';
+import type { Sample } from '#evaluation/calibration/fit.ts';
+import { readGold } from '#evaluation/gold-set.ts';
+import { isHeldOut } from '#evaluation/held-out.ts';
+import type { PageReader } from '#evaluation/read-pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import type { Folders } from '../options.ts';
 import { cachedPages } from './page-cache.ts';
 

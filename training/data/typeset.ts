@@ -1,7 +1,7 @@
 // Typesets invented minutes straight into page models, so that the place of every word is known.
 import PDFDocument from 'pdfkit';
-import type { Span } from '../../extractors/text/span.ts';
-import type { Box, PageModel, ReadDocument, TextStyle } from '../../schemas/pages.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Box, PageModel, ReadDocument, TextStyle } from '#schemas/pages.ts';
 import { emphasis, type Source, type SourceLine } from './markup.ts';
 import { contains, type PageStyle } from './styles.ts';
 

@@ -1,11 +1,11 @@
 // `npm run train:doubts`: fits the mark of doubtful decisions.
 import fs from 'node:fs';
 import path from 'node:path';
-import { fitNonNegative } from '../../evaluation/calibration/fit.ts';
-import { openPageReader } from '../../evaluation/read-pages.ts';
-import { probability } from '../../extractors/confidence/confidence.ts';
-import { minDoubt } from '../../extractors/validation/doubts/doubts.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
+import { fitNonNegative } from '#evaluation/calibration/fit.ts';
+import { openPageReader } from '#evaluation/read-pages.ts';
+import { probability } from '#extractors/confidence/confidence.ts';
+import { minDoubt } from '#extractors/validation/doubts/doubts.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { trainingArchives } from '../data/corpus.ts';
 import { commandWithFolders, type Folders, runCommand } from '../options.ts';
 import { labelledRows, type Row } from './rows.ts';

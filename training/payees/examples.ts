@@ -2,15 +2,15 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { wordsOf } from '../../evaluation/archives/matching.ts';
-import { itemIndexAt, itemSpan, sharedLength, withinLine } from '../../extractors/annotations/spans.ts';
-import { wordingOf } from '../../extractors/assemble/details/amounts/places.ts';
-import { sumsIn } from '../../extractors/assemble/details/amounts/sums.ts';
-import { type Choice, choicesFor } from '../../extractors/assemble/details/payees/choices.ts';
-import { passagesOf } from '../../extractors/assemble/details/place.ts';
-import type { MinutesFacts } from '../../extractors/assemble/facts.ts';
-import { companyWords } from '../../extractors/text/international.ts';
-import { type Span, sliceOf } from '../../extractors/text/span.ts';
+import { wordsOf } from '#evaluation/archives/matching.ts';
+import { itemIndexAt, itemSpan, sharedLength, withinLine } from '#extractors/annotations/spans.ts';
+import { wordingOf } from '#extractors/assemble/details/amounts/places.ts';
+import { sumsIn } from '#extractors/assemble/details/amounts/sums.ts';
+import { type Choice, choicesFor } from '#extractors/assemble/details/payees/choices.ts';
+import { passagesOf } from '#extractors/assemble/details/place.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { companyWords } from '#extractors/text/international.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { labelsFolder, offsetAt, point } from '../data/placed-labels.ts';
 
 const passage = z.tuple([point, point]);

@@ -1,5 +1,5 @@
 // Fits the weights of the payee ranker: a softmax over the choices of each sum.
-import type { Weights } from '../../extractors/assemble/details/payees/ranker.ts';
+import type { Weights } from '#extractors/assemble/details/payees/ranker.ts';
 import { type Example, minSimilarity, similarity } from './examples.ts';
 
 /** A feature needs examples from so many organisations, so that no weight stands for one template. */

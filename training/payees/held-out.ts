@@ -1,5 +1,5 @@
 // Scores the payee ranker on organisations that its fit has not seen.
-import { bestName, type Weights } from '../../extractors/assemble/details/payees/ranker.ts';
+import { bestName, type Weights } from '#extractors/assemble/details/payees/ranker.ts';
 import { type Example, minSimilarity, similarity } from './examples.ts';
 import { fitRanker } from './fit.ts';
 

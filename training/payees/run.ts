@@ -1,11 +1,11 @@
 // `npm run train:payees`: fits the ranker of payees.
 import fs from 'node:fs';
 import path from 'node:path';
-import { openPageReader } from '../../evaluation/read-pages.ts';
-import { minProbability } from '../../extractors/assemble/details/payees/ranker.ts';
-import { packageRoot } from '../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../pipeline/errors.ts';
-import { extractDraft } from '../../pipeline/workers/extract-pages.ts';
+import { openPageReader } from '#evaluation/read-pages.ts';
+import { minProbability } from '#extractors/assemble/details/payees/ranker.ts';
+import { extractDraft } from '#pipeline/jobs/workers/extract-pages.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { filesByChecksum } from '../data/checksums.ts';
 import { trainingArchives } from '../data/corpus.ts';
 import { cachedPages } from '../data/page-cache.ts';

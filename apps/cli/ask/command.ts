@@ -2,10 +2,10 @@
 import { createInterface } from 'node:readline/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { ModelOptions } from '../../../assist/endpoint/settings.ts';
-import { withoutOperators } from '../../../catalogue/search/questions.ts';
-import type { Archive } from '../../../operations/archive/archive.ts';
-import type { CitedAnswer } from '../../../schemas/assist/answer.ts';
+import type { ModelOptions } from '#assist/endpoint/settings.ts';
+import { withoutOperators } from '#catalogue/search/questions.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import type { CitedAnswer } from '#schemas/assist/answer.ts';
 import { archiveOf } from '../archive.ts';
 import { addModelOptions, budgetOptions } from '../assist/options.ts';
 import { modelProgress } from '../assist/progress.ts';

@@ -1,10 +1,10 @@
 // Formats a cited answer.
 
 import pc from 'picocolors';
-import { withShortIds } from '../../../catalogue/citations/ids.ts';
-import { answerNotes, cellText, gapNotes, withheldNote } from '../../../exports/answer-notes.ts';
-import type { CitedAnswer, QueryCitation, QuoteCitation } from '../../../schemas/assist/answer.ts';
-import { bodyText } from '../../../schemas/organization.ts';
+import { withShortIds } from '#catalogue/citations/ids.ts';
+import { answerNotes, cellText, gapNotes, withheldNote } from '#exports/answer-notes.ts';
+import type { CitedAnswer, QueryCitation, QuoteCitation } from '#schemas/assist/answer.ts';
+import { bodyText } from '#schemas/organization.ts';
 import { costText } from '../assist/report.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { tableText } from '../views/table-view.ts';

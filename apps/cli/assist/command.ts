@@ -1,8 +1,8 @@
 // `minutebook assist`: lets a language model point at the facts of stored documents.
 
 import { type Command, Option } from 'commander';
-import { choiceOf, type ModelOptions } from '../../../assist/endpoint/settings.ts';
-import type { AssistReport } from '../../../assist/runs/report.ts';
+import { choiceOf, type ModelOptions } from '#assist/endpoint/settings.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
 import { archiveOf } from '../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';

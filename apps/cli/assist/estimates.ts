@@ -1,9 +1,9 @@
 // `--dry-run` of the commands that leave the model's work to a server or to workers.
 import type { Command } from 'commander';
-import type { ModelOptions } from '../../../assist/endpoint/settings.ts';
-import type { AssistReport } from '../../../assist/runs/report.ts';
-import { modelOptions } from '../../../operations/runs/options.ts';
-import type { InputOf } from '../../../operations/tasks/registry.ts';
+import type { ModelOptions } from '#assist/endpoint/settings.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
+import { modelOptions } from '#operations/runs/options.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { type Settings, settingsOf } from '../settings.ts';

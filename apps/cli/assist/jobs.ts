@@ -1,6 +1,6 @@
 // Shows the jobs that wait for the language model.
 import pc from 'picocolors';
-import type { GroupStatus } from '../../../operations/tasks/queue/model-jobs.ts';
+import type { GroupStatus } from '#operations/tasks/queue/model-jobs.ts';
 import { counted } from '../terminal.ts';
 import { row } from '../views/report-view.ts';
 import { costText, usageText } from './report.ts';

@@ -1,14 +1,14 @@
 // The options that name a language model and its endpoint.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { cloudHostOf, providers } from '../../../assist/endpoint/providers.ts';
+import { cloudHostOf, providers } from '#assist/endpoint/providers.ts';
 import {
   type ModelOptions,
   modelDefaults,
   parametersExample,
   type RequestSettings,
   requestSettings,
-} from '../../../assist/endpoint/settings.ts';
-import { modelReads, type Price, transcribedPages } from '../../../schemas/assist/model-choice.ts';
+} from '#assist/endpoint/settings.ts';
+import { modelReads, type Price, transcribedPages } from '#schemas/assist/model-choice.ts';
 import { chooses } from '../intake/question.ts';
 import { canAsk } from '../ocr-models.ts';
 import { wholeNumber } from '../options.ts';

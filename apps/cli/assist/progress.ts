@@ -1,8 +1,8 @@
 // Shows on the terminal how far the language model is.
-import { costOf } from '../../../assist/endpoint/budget.ts';
-import { silenceText } from '../../../assist/endpoint/silence.ts';
-import type { ModelHooks } from '../../../operations/runs/model.ts';
-import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
+import { costOf } from '#assist/endpoint/budget.ts';
+import { silenceText } from '#assist/endpoint/silence.ts';
+import type { ModelHooks } from '#operations/runs/model.ts';
+import type { ModelChoice } from '#schemas/assist/model-choice.ts';
 import { startCounting } from '../progress/counting.ts';
 import type { Settings } from '../settings.ts';
 import { notice } from '../terminal.ts';

@@ -1,13 +1,13 @@
 // The text and the exit code of a run of the language model.
 
-import { costOf, type Usage } from '../../../assist/endpoint/budget.ts';
-import type { Assisted } from '../../../assist/reading/assist.ts';
-import type { AssistStop } from '../../../assist/runs/documents.ts';
-import type { AssistReport } from '../../../assist/runs/report.ts';
-import type { Taught } from '../../../learning/store/from-model.ts';
-import { errorTable } from '../../../pipeline/errors.ts';
-import { assistStatus } from '../../../schemas/assist/model.ts';
-import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
+import { costOf, type Usage } from '#assist/endpoint/budget.ts';
+import type { Assisted } from '#assist/reading/assist.ts';
+import type { AssistStop } from '#assist/runs/documents.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
+import type { Taught } from '#learning/store/from-model.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import { assistStatus } from '#schemas/assist/model.ts';
+import type { ModelChoice } from '#schemas/assist/model-choice.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine, print } from '../terminal.ts';
 

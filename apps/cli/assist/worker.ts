@@ -1,16 +1,16 @@
 // The part of `minutebook work` that serves the language model.
 
-import { openClient } from '../../../assist/endpoint/client.ts';
-import { openCoordination } from '../../../assist/endpoint/coordination.ts';
-import type { ModelSettings } from '../../../assist/endpoint/settings.ts';
-import { silenceText } from '../../../assist/endpoint/silence.ts';
-import { runJobs } from '../../../assist/runs/job-runner.ts';
-import { openRefresher } from '../../../catalogue/live/indexer.ts';
-import { localBoundary } from '../../../catalogue/protection/local.ts';
-import { openLearnerProcess } from '../../../operations/services/teaching/learner-process.ts';
-import { demandRedis } from '../../../pipeline/config/services.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
+import { openClient } from '#assist/endpoint/client.ts';
+import { openCoordination } from '#assist/endpoint/coordination.ts';
+import type { ModelSettings } from '#assist/endpoint/settings.ts';
+import { silenceText } from '#assist/endpoint/silence.ts';
+import { runJobs } from '#assist/runs/job-runner.ts';
+import { openRefresher } from '#catalogue/live/indexer.ts';
+import { localBoundary } from '#catalogue/protection/local.ts';
+import { openLearnerProcess } from '#operations/services/teaching/learner-process.ts';
+import { openRebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { demandRedis } from '#pipeline/system/config/services.ts';
 import type { Settings } from '../settings.ts';
 import { notice, oneLine } from '../terminal.ts';
 import { showAssistReport } from './report.ts';

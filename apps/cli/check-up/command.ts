@@ -1,9 +1,9 @@
 // `minutebook check-up`: says what was understood of the archive, and settles or dismisses its doubts.
 
 import type { Command } from 'commander';
-import type { Undo } from '../../../catalogue/check-up/schema.ts';
-import type { Settlement } from '../../../catalogue/check-up/settlement.ts';
-import type { InputOf } from '../../../operations/tasks/registry.ts';
+import type { Undo } from '#catalogue/check-up/schema.ts';
+import type { Settlement } from '#catalogue/check-up/settlement.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
 import { runEdit, runTask } from '../archive.ts';
 import { addCatalogueOptions, type CatalogueOptions } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';

@@ -1,11 +1,11 @@
 // The check-up as text, with a command for each doubt.
 
 import pc from 'picocolors';
-import { uncheckedOf } from '../../../catalogue/browse/checked-sums.ts';
-import type { CheckUp, Doubt, PayeeDoubt } from '../../../catalogue/check-up/schema.ts';
-import { doubtText, inAskingOrder, papersText, summaryText } from '../../../catalogue/check-up/wording.ts';
-import { moneyText } from '../../../exports/money.ts';
-import type { RecurringDoubt } from '../../../schemas/edits/look-alikes.ts';
+import { uncheckedOf } from '#catalogue/browse/checked-sums.ts';
+import type { CheckUp, Doubt, PayeeDoubt } from '#catalogue/check-up/schema.ts';
+import { doubtText, inAskingOrder, papersText, summaryText } from '#catalogue/check-up/wording.ts';
+import { moneyText } from '#exports/money.ts';
+import type { RecurringDoubt } from '#schemas/edits/look-alikes.ts';
 import { storeOption } from '../options.ts';
 import { counted, oneLine, quotedPath } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';

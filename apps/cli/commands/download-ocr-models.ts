@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
-import { hasPaddleModels, modelsFolder } from '../../../pipeline/config/ocr-models/installed.ts';
-import { checkPaddleModels } from '../../../pipeline/workers/self-test.ts';
-import { downloadBytes } from '../../../sources/ocr-models.ts';
+import { checkPaddleModels } from '#pipeline/jobs/workers/self-test.ts';
+import { hasPaddleModels, modelsFolder } from '#pipeline/system/config/ocr-models/installed.ts';
+import { downloadBytes } from '#sources/ocr-models.ts';
 import { addExamples } from '../examples.ts';
 import { listenForInterruption } from '../interruption.ts';
 import { downloadWithProgress, megabytes } from '../ocr-models.ts';

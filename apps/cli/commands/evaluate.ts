@@ -1,15 +1,15 @@
 // `minutebook evaluate`: records against gold, as tables or JSON.
 
 import { type Command, Option } from 'commander';
-import type { ModelOptions } from '../../../assist/endpoint/settings.ts';
-import { type GoldDocument, type RecordFinder, readGold, recordsIn } from '../../../evaluation/gold-set.ts';
-import { type LeaveOutReport, leaveOut } from '../../../evaluation/leave-out.ts';
-import { type DocumentReport, type EvaluationReport, evaluate } from '../../../evaluation/report.ts';
-import { leaveOutLines, missLines, reportLines } from '../../../evaluation/report-text.ts';
-import { learningLines } from '../../../learning/profile/report-text.ts';
-import { evaluateLearning, type Series, seriesOf } from '../../../learning/series.ts';
-import type { Configuration } from '../../../pipeline/config/configuration.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { ModelOptions } from '#assist/endpoint/settings.ts';
+import { type GoldDocument, type RecordFinder, readGold, recordsIn } from '#evaluation/gold-set.ts';
+import { type LeaveOutReport, leaveOut } from '#evaluation/leave-out.ts';
+import { type DocumentReport, type EvaluationReport, evaluate } from '#evaluation/report.ts';
+import { leaveOutLines, missLines, reportLines } from '#evaluation/report-text.ts';
+import { learningLines } from '#learning/profile/report-text.ts';
+import { evaluateLearning, type Series, seriesOf } from '#learning/series.ts';
+import type { Configuration } from '#pipeline/system/config/configuration.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { archiveWithoutStore } from '../archive.ts';
 import { addModelOptions } from '../assist/options.ts';
 import { exitCodeOfAssist, showAssistReport } from '../assist/report.ts';

@@ -1,12 +1,12 @@
 // Shows what the public gets of a document, and what a person should know before approving it.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { Archive } from '../../../operations/archive/archive.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { garbledPages } from '../../../pipeline/public/garbled.ts';
-import { publicMatches } from '../../../pipeline/public/undecided.ts';
-import { undecidedDisputes } from '../../../schemas/dispute.ts';
-import type { PublicParagraph } from '../../../schemas/public-preview.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import { garbledPages } from '#pipeline/public/garbled.ts';
+import { publicMatches } from '#pipeline/public/undecided.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { PublicParagraph } from '#schemas/public-preview.ts';
 import { archiveOf } from '../archive.ts';
 import { agrees } from '../intake/question.ts';
 import { canAsk } from '../ocr-models.ts';

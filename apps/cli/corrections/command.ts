@@ -1,8 +1,8 @@
 // `minutebook corrections`: lists, makes and undoes corrections, and exports reviewed documents.
 
 import { type Command, Option } from 'commander';
-import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { catalogueOption } from '../catalogue-access.ts';
 import { addExamples } from '../examples.ts';

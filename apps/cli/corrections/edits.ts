@@ -2,9 +2,9 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import * as z from 'zod';
-import { decodeEditedText, parseEditedJson } from '../../../pipeline/config/edited-json.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { correctionRequest } from '../../../schemas/edits/correction.ts';
+import { decodeEditedText, parseEditedJson } from '#pipeline/system/config/edited-json.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { correctionRequest } from '#schemas/edits/correction.ts';
 
 const request = correctionRequest.partial({ revision: true });
 type Request = z.infer<typeof request>;

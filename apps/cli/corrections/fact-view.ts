@@ -1,7 +1,7 @@
 // Formats facts and corrections as lines of text.
 
-import type { Dispute } from '../../../schemas/dispute.ts';
-import type { CorrectionEntry, FactValues } from '../../../schemas/edits/correction.ts';
+import type { Dispute } from '#schemas/dispute.ts';
+import type { CorrectionEntry, FactValues } from '#schemas/edits/correction.ts';
 import { oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 

@@ -1,11 +1,11 @@
 // `minutebook learn --store`: learns from reviewed documents, previews the effect, and applies it or rolls it back.
 
 import type { Command } from 'commander';
-import { adviceAgainst } from '../../../learning/profile/report-text.ts';
-import type { Updated } from '../../../operations/tasks/profiles/update.ts';
-import { errorTable } from '../../../pipeline/errors.ts';
-import type { FactSummary } from '../../../schemas/edits/correction.ts';
-import type { Preview } from '../../../schemas/learning/teaching.ts';
+import { adviceAgainst } from '#learning/profile/report-text.ts';
+import type { Updated } from '#operations/tasks/profiles/profiles.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import type { FactSummary } from '#schemas/edits/correction.ts';
+import type { Preview } from '#schemas/learning/teaching.ts';
 import { runTask } from '../archive.ts';
 import { type Interruption, laterInterruption } from '../interruption.ts';
 import { type Counting, startCounting } from '../progress/counting.ts';

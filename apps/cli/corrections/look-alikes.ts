@@ -1,9 +1,9 @@
 // `minutebook corrections look-alikes`: lists the other places that a correction fits, corrects them, and undoes that.
 
 import type { Command } from 'commander';
-import type { Archive } from '../../../operations/archive/archive.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { BatchResult, LookAlike } from '../../../schemas/edits/look-alikes.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { BatchResult, LookAlike } from '#schemas/edits/look-alikes.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';

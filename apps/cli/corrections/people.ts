@@ -1,9 +1,9 @@
 // Shows the people to protect in a meeting, and chooses the masks for `minutebook corrections protect`.
 
 import type { Command } from 'commander';
-import { masksFor } from '../../../extractors/privacy/masks/protection.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { PersonToProtect } from '../../../schemas/edits/masks.ts';
+import { masksFor } from '#extractors/privacy/masks/protection.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { PersonToProtect } from '#schemas/edits/masks.ts';
 import { runTask } from '../archive.ts';
 import { settingsOf } from '../settings.ts';
 import { oneLine, print, printJson } from '../terminal.ts';

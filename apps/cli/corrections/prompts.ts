@@ -1,8 +1,8 @@
 // `minutebook corrections prompts`: lists the privacy prompts that recur, and answers one for the whole archive.
 
 import { type Command, Option } from 'commander';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { PromptList, PromptPlace } from '../../../schemas/edits/prompts.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { PromptList, PromptPlace } from '#schemas/edits/prompts.ts';
 import { archiveOf } from '../archive.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, oneLine, print, printJson } from '../terminal.ts';

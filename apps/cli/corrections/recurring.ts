@@ -1,7 +1,7 @@
 // Lists the disputes that recur in a store, and decides one of them in every meeting.
 
 import type { Command } from 'commander';
-import type { Edit } from '../../../schemas/edits/correction.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
 import { runTask } from '../archive.ts';
 import { reportDamaged } from '../damaged-documents.ts';
 import { settingsOf } from '../settings.ts';

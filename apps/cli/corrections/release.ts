@@ -1,7 +1,7 @@
 // `minutebook corrections release-all`: lists the withheld web pages and Word files of a delivery, and releases them.
 
 import type { Command } from 'commander';
-import type { UncheckedDocument } from '../../../operations/tasks/corrections/release-all.ts';
+import type { UncheckedDocument } from '#operations/tasks/corrections.ts';
 import { runTask } from '../archive.ts';
 import { reportDamaged } from '../damaged-documents.ts';
 import { settingsOf } from '../settings.ts';

@@ -1,11 +1,11 @@
 // The parts of `minutebook corrections` that only read: lists, and the export of gold records.
 
 import type { Command } from 'commander';
-import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
-import { recordFacts } from '../../../pipeline/edits/record-facts.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { undecidedDisputes } from '../../../schemas/dispute.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import { recordFacts } from '#pipeline/stages/edits/record-facts.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { reportDamaged } from '../damaged-documents.ts';
 import { writeBelow } from '../out-folder.ts';

@@ -1,9 +1,9 @@
 // The options that choose how images, texts and transcriptions become documents, and the notices about joined folders.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { ModelOptions } from '../../../assist/endpoint/settings.ts';
-import { folderOfPages, gapsText, joinedFolders } from '../../../pipeline/formats/page-folders.ts';
-import type { Source } from '../../../pipeline/formats/source.ts';
+import type { ModelOptions } from '#assist/endpoint/settings.ts';
+import { folderOfPages, gapsText, joinedFolders } from '#pipeline/readers/formats/page-folders.ts';
+import type { Source } from '#pipeline/readers/formats/source.ts';
 import type { OcrOptions } from '../ocr-options.ts';
 import type { ProfileOptions } from '../profile-options.ts';
 import type { Settings } from '../settings.ts';

@@ -1,8 +1,8 @@
 // `minutebook import --list`: what web addresses hold, by body and year.
 import type { Command } from 'commander';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { FoundBody, SourceFilters } from '../../../schemas/web.ts';
-import { isWebAddress } from '../../../sources/web/address.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { FoundBody, SourceFilters } from '#schemas/web.ts';
+import { isWebAddress } from '#sources/web/address.ts';
 import { archiveOf } from '../archive.ts';
 import { settingsOf } from '../settings.ts';
 import { counted, notice, oneLine, print, printJson } from '../terminal.ts';

@@ -1,7 +1,7 @@
 // The options that supply metadata, and what the commands print about it.
 import { Option } from 'commander';
 import pc from 'picocolors';
-import type { MetadataReport } from '../../../pipeline/edits/metadata/finding-aid.ts';
+import type { MetadataReport } from '#pipeline/stages/edits/metadata/finding-aid.ts';
 import { notices, oneLine } from '../terminal.ts';
 import { row } from '../views/report-view.ts';
 

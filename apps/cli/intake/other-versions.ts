@@ -1,6 +1,6 @@
 // Warns that removing or restricting a file leaves other versions of its meetings as they are.
 import pc from 'picocolors';
-import type { OtherVersion } from '../../../catalogue/versions/other-versions.ts';
+import type { OtherVersion } from '#catalogue/versions/other-versions.ts';
 import { notice, oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 

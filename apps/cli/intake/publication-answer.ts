@@ -1,8 +1,8 @@
 // The options and the question by which a user says whether the public may see a delivery.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
-import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
+import { answerIn } from '#pipeline/jobs/intake/publication-answer.ts';
+import type { PublicationAnswer, StricterFile } from '#schemas/edits/publication-answer.ts';
 import { canAsk } from '../ocr-models.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice, oneLine } from '../terminal.ts';

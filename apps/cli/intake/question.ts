@@ -1,6 +1,6 @@
 // Asks the user of a terminal a question with a few possible answers.
 import { createInterface } from 'node:readline/promises';
-import { offerMilliseconds } from '../../../pipeline/config/ocr-models/engine-choice.ts';
+import { offerMilliseconds } from '#pipeline/system/config/ocr-models/engine-choice.ts';
 
 /** No answer in time, the end of the input and an interruption count as no. */
 export async function agrees(question: string, interruption?: AbortSignal): Promise<boolean> {

@@ -1,7 +1,7 @@
 // Tells the user which stored documents an import has replaced, and which removed ones it has brought back.
 import pc from 'picocolors';
-import type { LostItems, Replacement, SourceChanges } from '../../../schemas/replacement.ts';
-import type { ReturnedFile } from '../../../schemas/returned-file.ts';
+import type { LostItems, Replacement, SourceChanges } from '#schemas/replacement.ts';
+import type { ReturnedFile } from '#schemas/returned-file.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 

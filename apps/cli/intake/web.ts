@@ -1,8 +1,8 @@
 // The options, the question and the messages of an import from web addresses.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { errorTable } from '../../../pipeline/errors.ts';
-import type { FailedDownload, FoundDocuments } from '../../../schemas/web.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import type { FailedDownload, FoundDocuments } from '#schemas/web.ts';
 import { canAsk } from '../ocr-models.ts';
 import { wholeNumber } from '../options.ts';
 import type { Settings } from '../settings.ts';

@@ -1,8 +1,8 @@
 // `minutebook masks`: masks names in the whole archive, and decides doubtful matches.
 
 import type { Command } from 'commander';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { ArchiveMaskUpdate } from '../../../schemas/edits/masks.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { ArchiveMaskUpdate } from '#schemas/edits/masks.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { addExamples } from '../examples.ts';
 import { agrees } from '../intake/question.ts';

@@ -1,10 +1,10 @@
 // Passes masks and closures on to other versions and spellings, and tells the user what that has hidden.
 
 import pc from 'picocolors';
-import type { Inheritance } from '../../../catalogue/protection/inherit.ts';
-import { isCarried } from '../../../extractors/annotators/corrections/log.ts';
-import type { Archive } from '../../../operations/archive/archive.ts';
-import { isAttachmentHold, isRedactionMask } from '../../../pipeline/edits/added-corrections.ts';
+import type { Inheritance } from '#catalogue/protection/inherit.ts';
+import { isCarried } from '#extractors/annotators/corrections/log.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import { isAttachmentHold, isRedactionMask } from '#pipeline/stages/edits/added-corrections.ts';
 import { counted, notices, oneLine } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 

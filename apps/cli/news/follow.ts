@@ -1,8 +1,8 @@
 // `minutebook follow`: searches that are kept under a name.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { FollowedList, SearchTimeline } from '../../../catalogue/news/schema.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import type { FollowedList, SearchTimeline } from '#catalogue/news/schema.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { runTask } from '../archive.ts';
 import { addCatalogueOptions } from '../catalogue-access.ts';
 import { allowDashedArguments } from '../commands/catalogue/dashed-arguments.ts';

@@ -1,5 +1,5 @@
 // Shows how far a large update of the catalogue is, on standard error.
-import type { UpdateOptions } from '../../../catalogue/update.ts';
+import type { UpdateOptions } from '#catalogue/update.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice } from '../terminal.ts';
 import { type Counting, startCounting } from './counting.ts';

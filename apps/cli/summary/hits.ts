@@ -1,7 +1,7 @@
 // Prints search results with their files, and says how to get from one to its document.
 import pc from 'picocolors';
-import type { Found } from '../../../catalogue/search/search.ts';
-import type { Archive } from '../../../operations/archive/archive.ts';
+import type { Found } from '#catalogue/search/search.ts';
+import type { Archive } from '#operations/archive/archive.ts';
 import { print } from '../terminal.ts';
 import { foundText } from '../views/search-view.ts';
 

@@ -1,11 +1,11 @@
 // What the end of a run says. The brief forms together take at most 14 lines, so a new subject joins an existing part.
 import pc from 'picocolors';
-import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
-import { inAskingOrder, summaryText } from '../../../catalogue/check-up/wording.ts';
-import type { Inheritance } from '../../../catalogue/protection/inherit.ts';
-import type { CompletedRun, RunReport } from '../../../operations/runs/run.ts';
-import { isUnreadWordFile } from '../../../pipeline/formats/source.ts';
-import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
+import type { CheckUp } from '#catalogue/check-up/schema.ts';
+import { inAskingOrder, summaryText } from '#catalogue/check-up/wording.ts';
+import type { Inheritance } from '#catalogue/protection/inherit.ts';
+import type { CompletedRun, RunReport } from '#operations/runs/run.ts';
+import { isUnreadWordFile } from '#pipeline/readers/formats/source.ts';
+import type { ModelChoice } from '#schemas/assist/model-choice.ts';
 import { summaryText as assistText, problemLines, usageText } from '../assist/report.ts';
 import { commandText } from '../check-up/view.ts';
 import { notJoinedText } from '../intake/join-pages.ts';

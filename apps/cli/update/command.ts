@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { errorTable } from '../../../pipeline/errors.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 import { archiveOf } from '../archive.ts';
 import { addExamples } from '../examples.ts';
 import { translate } from '../exit.ts';

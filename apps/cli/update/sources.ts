@@ -2,8 +2,8 @@
 import { createReadStream } from 'node:fs';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { isSource, type ShownPlace, withMeetings } from '../../../schemas/updates.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isSource, type ShownPlace, withMeetings } from '#schemas/updates.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { addExamples } from '../examples.ts';
 import { newFilesText } from '../intake/publication-answer.ts';
@@ -38,7 +38,7 @@ export function addSources(program: Command): void {
     .description('Remembers the sources of a sheet, which the next update imports.')
     .argument('<sheet>', 'CSV or XLSX with the column address, and optionally organization, answer and from')
     .action(async (name: string) => {
-      const { sheetBytes } = await import('../../../pipeline/edits/metadata/sheet.ts');
+      const { sheetBytes } = await import('#pipeline/stages/edits/metadata/sheet.ts');
       const bytes = await sheetBytes({ name, open: () => createReadStream(name) });
       await using archive = await archiveOf(add, { create: 'later' });
       const result = await archive.run('addSources', { name, bytes, allowPrivateAddresses: true });

@@ -1,7 +1,7 @@
 // Shows what an update did with each source and output.
 import pc from 'picocolors';
-import { errorTable } from '../../../pipeline/errors.ts';
-import type { PlaceKind, PlaceResult, Problem } from '../../../schemas/updates.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import type { PlaceKind, PlaceResult, Problem } from '#schemas/updates.ts';
 import { counted, oneLine } from '../terminal.ts';
 
 /** For one source or output. `--json` has all. */

@@ -1,12 +1,12 @@
 // `minutebook upgrade`: brings a store of an earlier version up to date, and lists what its user must check.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { Archive } from '../../../operations/archive/archive.ts';
-import { checks as knownChecks } from '../../../operations/upgrade/checks.ts';
-import { dueText } from '../../../operations/upgrade/due.ts';
-import type { ListedCheck } from '../../../operations/upgrade/survey.ts';
-import { errorTable } from '../../../pipeline/errors.ts';
-import { type AnswerOptions, defaultAnswer } from '../../../pipeline/intake/publication-answer.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import { checks as knownChecks } from '#operations/upgrade/checks.ts';
+import { dueText } from '#operations/upgrade/due.ts';
+import type { ListedCheck } from '#operations/upgrade/survey.ts';
+import { type AnswerOptions, defaultAnswer } from '#pipeline/jobs/intake/publication-answer.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 import { archiveOf } from '../archive.ts';
 import { commandText } from '../check-up/view.ts';
 import { addExamples } from '../examples.ts';

@@ -1,7 +1,7 @@
 // The standing of a batch as text.
 
 import pc from 'picocolors';
-import type { BatchStatus } from '../../../pipeline/intake/batch-status.ts';
+import type { BatchStatus } from '#pipeline/jobs/intake/batch-status.ts';
 import type { Settings } from '../settings.ts';
 import { counted, notice } from '../terminal.ts';
 import { failuresText, row } from './report-view.ts';

@@ -1,11 +1,11 @@
 // The thread of a case into text for people.
 
 import pc from 'picocolors';
-import type { CaseStep } from '../../../catalogue/browse/cases.ts';
-import type { OpenMatter } from '../../../catalogue/browse/open-matters.ts';
-import type { CaseThread, Step, StepAmount, Way } from '../../../catalogue/case-thread.ts';
-import { markedOutcome } from '../../../exports/labels.ts';
-import { moneyText } from '../../../exports/money.ts';
+import type { CaseStep } from '#catalogue/browse/cases.ts';
+import type { OpenMatter } from '#catalogue/browse/open-matters.ts';
+import type { CaseThread, Step, StepAmount, Way } from '#catalogue/case-thread.ts';
+import { markedOutcome } from '#exports/labels.ts';
+import { moneyText } from '#exports/money.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';

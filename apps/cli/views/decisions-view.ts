@@ -1,14 +1,14 @@
 // Formats a list of decisions, and its counts.
 
 import pc from 'picocolors';
-import { addsToTitle } from '../../../catalogue/decisions/citation.ts';
-import { noTopic } from '../../../catalogue/decisions/filter-names.ts';
-import type { CountKey } from '../../../catalogue/decisions/options.ts';
-import type { Count, DecisionPage, ListedDecision } from '../../../catalogue/decisions/schema.ts';
-import type { Cell } from '../../../exports/csv/csv.ts';
-import { factsOf, rejectionText, unreadText } from '../../../exports/decisions/facts.ts';
-import { markedOutcome } from '../../../exports/labels.ts';
-import { bodyText } from '../../../schemas/organization.ts';
+import { addsToTitle } from '#catalogue/decisions/citation.ts';
+import { noTopic } from '#catalogue/decisions/filter-names.ts';
+import type { CountKey } from '#catalogue/decisions/options.ts';
+import type { Count, DecisionPage, ListedDecision } from '#catalogue/decisions/schema.ts';
+import type { Cell } from '#exports/csv/csv.ts';
+import { factsOf, rejectionText, unreadText } from '#exports/decisions/facts.ts';
+import { markedOutcome } from '#exports/labels.ts';
+import { bodyText } from '#schemas/organization.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { missingNote } from './news-view.ts';

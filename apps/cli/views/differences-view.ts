@@ -1,8 +1,8 @@
 // What changed in the facts of documents into lines for people.
 import pc from 'picocolors';
-import type { Difference } from '../../../pipeline/reextract/differences.ts';
-import type { Plain } from '../../../pipeline/reextract/facts.ts';
-import type { Reextracted } from '../../../pipeline/reextract/reextract.ts';
+import type { Difference } from '#pipeline/jobs/reextract/differences.ts';
+import type { Plain } from '#pipeline/jobs/reextract/facts.ts';
+import type { Reextracted } from '#pipeline/jobs/reextract/reextract.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { shownDigits } from './report-view.ts';
 

@@ -1,9 +1,9 @@
 // An item of a record into readable text: heading, decisions, votes, attachments, where it goes next.
 
 import pc from 'picocolors';
-import { uncertainFacts } from '../../../catalogue/uncertainty.ts';
-import { markedOutcome } from '../../../exports/labels.ts';
-import { moneyText } from '../../../exports/money.ts';
+import { uncertainFacts } from '#catalogue/uncertainty.ts';
+import { markedOutcome } from '#exports/labels.ts';
+import { moneyText } from '#exports/money.ts';
 import type {
   Action,
   Attachment,
@@ -14,7 +14,7 @@ import type {
   Outcome,
   Referral,
   Vote,
-} from '../../../schemas/record.ts';
+} from '#schemas/record.ts';
 import { oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 

@@ -1,6 +1,6 @@
 // The meeting of a record, and who was there, into readable text.
 import pc from 'picocolors';
-import type { Attendance, AttendanceChange, Meeting } from '../../../schemas/record.ts';
+import type { Attendance, AttendanceChange, Meeting } from '#schemas/record.ts';
 import { oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 

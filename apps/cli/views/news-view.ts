@@ -1,10 +1,10 @@
 // What is new, in a few lines however much has come, and what is missing.
 
 import pc from 'picocolors';
-import type { News } from '../../../catalogue/news/schema.ts';
-import { type MissingMeeting, missingText } from '../../../schemas/missing-meeting.ts';
-import { bodyText } from '../../../schemas/organization.ts';
-import type { LostCorrection } from '../../../schemas/versions.ts';
+import type { News } from '#catalogue/news/schema.ts';
+import { type MissingMeeting, missingText } from '#schemas/missing-meeting.ts';
+import { bodyText } from '#schemas/organization.ts';
+import type { LostCorrection } from '#schemas/versions.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { shownDigits } from './report-view.ts';
 

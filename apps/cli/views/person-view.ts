@@ -1,6 +1,6 @@
 // What is known of a person of a body into text for people.
 import pc from 'picocolors';
-import type { NamedPeople, PersonAccount } from '../../../catalogue/person-account.ts';
+import type { NamedPeople, PersonAccount } from '#catalogue/person-account.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';

@@ -2,9 +2,9 @@
 
 import { setTimeout as sleep } from 'node:timers/promises';
 import pc from 'picocolors';
-import type { JobCounts } from '../../../assist/runs/jobs.ts';
-import { queueNames } from '../../../pipeline/queue/jobs.ts';
-import type { ClusterProgress } from '../../../pipeline/queue/progress.ts';
+import type { JobCounts } from '#assist/runs/jobs.ts';
+import { queueNames } from '#pipeline/jobs/queue/jobs.ts';
+import type { ClusterProgress } from '#pipeline/jobs/queue/progress.ts';
 import { jobsText } from '../assist/jobs.ts';
 import type { Interruption } from '../interruption.ts';
 import { spanOf } from '../progress.ts';

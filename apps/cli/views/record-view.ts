@@ -1,15 +1,15 @@
 // A record into a page of readable text, as one would tell a colleague what the paper says.
 
 import pc from 'picocolors';
-import { transcriptionNote } from '../../../pipeline/formats/transcriptions/machine-label.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { standingOf } from '../../../pipeline/public/standing.ts';
-import type { Issue } from '../../../schemas/codes.ts';
-import { undecidedDisputes } from '../../../schemas/dispute.ts';
-import type { DocumentAnswer } from '../../../schemas/edits/publication-answer.ts';
-import type { Supplied } from '../../../schemas/edits/supplied.ts';
-import type { Failure } from '../../../schemas/failure.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { standingOf } from '#pipeline/public/standing.ts';
+import { transcriptionNote } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import type { Issue } from '#schemas/codes.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { DocumentAnswer } from '#schemas/edits/publication-answer.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
+import type { Failure } from '#schemas/failure.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { disputeText } from '../corrections/fact-view.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';

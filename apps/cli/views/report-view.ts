@@ -1,11 +1,11 @@
 // Reports on runs and stores into text for people.
 import pc from 'picocolors';
-import { mailExtension } from '../../../pipeline/formats/file-kind.ts';
-import { installAdvice } from '../../../pipeline/formats/office/installed.ts';
-import { type Skipped, skipReasons } from '../../../pipeline/formats/source.ts';
-import type { Report } from '../../../pipeline/intake/local/report.ts';
-import type { ProfileUsage } from '../../../pipeline/profiles/usage.ts';
-import type { FailureGroup, NamedSummary, Quality } from '../../../pipeline/store/records/quality.ts';
+import type { Report } from '#pipeline/jobs/intake/local/report.ts';
+import { mailExtension } from '#pipeline/readers/formats/file-kind.ts';
+import { installAdvice } from '#pipeline/readers/formats/office/installed.ts';
+import { type Skipped, skipReasons } from '#pipeline/readers/formats/source.ts';
+import type { ProfileUsage } from '#pipeline/stages/profiles/usage.ts';
+import type { FailureGroup, NamedSummary, Quality } from '#pipeline/store/records/quality.ts';
 import { spanOf } from '../progress.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 

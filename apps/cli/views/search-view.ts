@@ -1,12 +1,12 @@
 // Formats search results, with the matches highlighted.
 import pc from 'picocolors';
-import type { MarkedText } from '../../../catalogue/browse/results.ts';
-import { isPassages } from '../../../catalogue/search/definitions.ts';
-import { searchLimits } from '../../../catalogue/search/limits.ts';
-import type { Found, Hit, PartialHit } from '../../../catalogue/search/search.ts';
-import { markedOutcome } from '../../../exports/labels.ts';
-import { type ResultLine, resultLines } from '../../../exports/result-lines.ts';
-import { markedOutcomes } from '../../../schemas/decision-summary.ts';
+import type { MarkedText } from '#catalogue/browse/results.ts';
+import { isPassages } from '#catalogue/search/definitions.ts';
+import { searchLimits } from '#catalogue/search/limits.ts';
+import type { Found, Hit, PartialHit } from '#catalogue/search/search.ts';
+import { markedOutcome } from '#exports/labels.ts';
+import { type ResultLine, resultLines } from '#exports/result-lines.ts';
+import { markedOutcomes } from '#schemas/decision-summary.ts';
 import { counted, oneLine, printable } from '../terminal.ts';
 import { wrapped } from '../wrapping.ts';
 import { shownDigits } from './report-view.ts';

@@ -1,6 +1,6 @@
 // What is in a catalogue into text for people, with small charts.
 import pc from 'picocolors';
-import type { BodyCount, Count, Statistics } from '../../../catalogue/statistics.ts';
+import type { BodyCount, Count, Statistics } from '#catalogue/statistics.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { missingNote } from './news-view.ts';
 import { barText, labelText } from './table-view.ts';

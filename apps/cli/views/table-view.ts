@@ -1,7 +1,7 @@
 // Rows with named columns into a table on the screen or JSON; all values are data from documents.
 import pc from 'picocolors';
-import type { Cell } from '../../../exports/csv/csv.ts';
-import { moneyText } from '../../../exports/money.ts';
+import type { Cell } from '#exports/csv/csv.ts';
+import { moneyText } from '#exports/money.ts';
 import { oneLine, printable } from '../terminal.ts';
 
 /** Characters of a cell on the screen; other formats have all of it. */

@@ -1,10 +1,10 @@
 // Says what of a record the public does not get, and why.
-import { closuresOf } from '../../../extractors/privacy/closures/closures.ts';
-import { pagesOf, uncheckedPages, unpublishedItems } from '../../../extractors/privacy/closures/unchecked.ts';
-import type { Reason } from '../../../extractors/privacy/closures/withheld.ts';
-import { reasonToWithhold, type Withheld } from '../../../pipeline/public/withheld.ts';
-import type { Closure } from '../../../schemas/closure.ts';
-import type { Item, MinutesRecord } from '../../../schemas/record.ts';
+import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import { pagesOf, uncheckedPages, unpublishedItems } from '#extractors/privacy/closures/unchecked.ts';
+import type { Reason } from '#extractors/privacy/closures/withheld.ts';
+import { reasonToWithhold, type Withheld } from '#pipeline/public/withheld.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 
 /** What withholds a stored record for the present. */
 export type Hold = Extract<keyof Withheld, 'damaged' | 'outdated'>;

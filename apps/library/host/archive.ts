@@ -1,9 +1,9 @@
 // Runs the library's calls as tasks. A host process serves a single archive, or `extract` without one.
 import * as z from 'zod';
-import { type Archive, openArchive, openArchiveWithoutStore } from '../../../operations/archive/archive.ts';
-import type { HooksOf, InputOf, ResultOf, TaskName } from '../../../operations/tasks/registry.ts';
-import { InputError, parseInput } from '../../../operations/tasks/task.ts';
-import { type Lacking, lackingText } from '../../../pipeline/public/unanswered.ts';
+import { type Archive, openArchive, openArchiveWithoutStore } from '#operations/archive/archive.ts';
+import type { HooksOf, InputOf, ResultOf, TaskName } from '#operations/tasks/registry.ts';
+import { InputError, parseInput } from '#operations/tasks/task.ts';
+import { type Lacking, lackingText } from '#pipeline/public/unanswered.ts';
 
 const request = z.looseObject({
   archive: z

@@ -1,8 +1,8 @@
 // Runs the library calls that edit an archive, or list what can be edited.
 
 import * as z from 'zod';
-import type { InputOf, TaskName } from '../../../operations/tasks/registry.ts';
-import { InputError, parseInput } from '../../../operations/tasks/task.ts';
+import type { InputOf, TaskName } from '#operations/tasks/registry.ts';
+import { InputError, parseInput } from '#operations/tasks/task.ts';
 import type { ArchiveEditing } from '../edit-types.ts';
 import type { HostMethods } from '../methods.ts';
 import { archiveOf, forward, runTask } from './archive.ts';

@@ -1,10 +1,10 @@
 // Runs the library's `archive.import` and `archive.retry`, which report each document.
-import type { CompletedRun, RunHooks } from '../../../operations/runs/run.ts';
-import { errorTable, MinutebookError } from '../../../pipeline/errors.ts';
-import { asImported, type Source } from '../../../pipeline/formats/source.ts';
-import { profileOfOutcome } from '../../../pipeline/intake/local/report.ts';
-import type { CallContext } from '../../../pipeline/processes/protocol.ts';
-import type { Outcome } from '../../../pipeline/workers/outcome.ts';
+import type { CompletedRun, RunHooks } from '#operations/runs/run.ts';
+import { profileOfOutcome } from '#pipeline/jobs/intake/local/report.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import { asImported, type Source } from '#pipeline/readers/formats/source.ts';
+import { errorTable, MinutebookError } from '#pipeline/system/errors.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
 import type { Results } from '../methods.ts';
 import type { ImportedDocument, ImportProgress, ImportReport } from '../types.ts';
 import { runTask } from './archive.ts';

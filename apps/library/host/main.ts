@@ -1,7 +1,7 @@
 // Entry point of the library's host process: runs the client's calls.
 
-import { closeWorkers } from '../../../operations/tasks/process/extract-file.ts';
-import { serve } from '../../../pipeline/processes/child.ts';
+import { closeWorkers } from '#operations/tasks/process/extract-file.ts';
+import { serve } from '#pipeline/system/processes/child.ts';
 import { gracePeriod, type HostMethods } from '../methods.ts';
 import { archiveOf, closeArchive, forward, runTask } from './archive.ts';
 import { editingMethods } from './editing.ts';

@@ -1,6 +1,6 @@
 // Runs the library's `archive.query`, which returns each row as an object.
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { CallContext } from '../../../pipeline/processes/protocol.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
 import type { Results } from '../methods.ts';
 import { runTask } from './archive.ts';
 

@@ -1,6 +1,6 @@
 // Runs the library's `archive.reextract`, which rejects if the run was stopped.
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { CallContext } from '../../../pipeline/processes/protocol.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
 import type { Results } from '../methods.ts';
 import { runTask } from './archive.ts';
 

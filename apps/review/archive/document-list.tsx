@@ -2,9 +2,9 @@
 
 import { type PropsWithChildren, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { DocumentPage, ListedDocument } from '../../../catalogue/browse/documents.ts';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
-import { isPaperKind } from '../../../schemas/papers.ts';
+import type { DocumentPage, ListedDocument } from '#catalogue/browse/documents.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

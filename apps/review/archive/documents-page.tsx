@@ -1,7 +1,7 @@
 // The page that lists every document with its grade, to review or describe.
 import './archive.css';
 import type { ReactNode } from 'react';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';

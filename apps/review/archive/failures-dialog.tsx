@@ -1,8 +1,8 @@
 // The button that counts the failed documents and rejected files, and its dialog with advice for each.
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { FailurePage, ListedFailure } from '../../../catalogue/browse/failures.ts';
-import type { RejectedFile } from '../../../pipeline/intake/files/rejected.ts';
+import type { FailurePage, ListedFailure } from '#catalogue/browse/failures.ts';
+import type { RejectedFile } from '#pipeline/jobs/intake/files/rejected.ts';
 import { api, request } from '../frame/api.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -2,8 +2,8 @@
 import './case.css';
 import type { PropsWithChildren, ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { CaseStep, CaseTimeline } from '../../../catalogue/browse/cases.ts';
-import type { MarkedText } from '../../../catalogue/browse/results.ts';
+import type { CaseStep, CaseTimeline } from '#catalogue/browse/cases.ts';
+import type { MarkedText } from '#catalogue/browse/results.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

@@ -1,10 +1,10 @@
 // Lets a reviewer link an item to another, divide a case, and undo the latest such edit.
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { CaseStep } from '../../../catalogue/browse/cases.ts';
-import type { ResultPage } from '../../../catalogue/browse/results.ts';
-import { isPassages } from '../../../catalogue/search/definitions.ts';
-import type { MatterRequest, MatterState } from '../../server/catalogue/matter-routes.ts';
+import type { MatterRequest, MatterState } from '#apps/server/catalogue/matter-routes.ts';
+import type { CaseStep } from '#catalogue/browse/cases.ts';
+import type { ResultPage } from '#catalogue/browse/results.ts';
+import { isPassages } from '#catalogue/search/definitions.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';

@@ -1,7 +1,7 @@
 // The page of postponed and referred matters of which no later mention was found.
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { OpenMatter, OpenMatterPage } from '../../../catalogue/browse/open-matters.ts';
+import type { OpenMatter, OpenMatterPage } from '#catalogue/browse/open-matters.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

@@ -1,8 +1,8 @@
 // Sends the answer to a doubt, and takes it back.
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { useState } from 'react';
-import type { Undo } from '../../../catalogue/check-up/schema.ts';
-import type { DoubtRequest } from '../../server/catalogue/check-up-routes.ts';
+import type { DoubtRequest } from '#apps/server/catalogue/check-up-routes.ts';
+import type { Undo } from '#catalogue/check-up/schema.ts';
 import { ApiError, api, request } from '../frame/api.ts';
 
 export interface Done {

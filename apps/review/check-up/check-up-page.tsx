@@ -2,8 +2,8 @@
 import './check-up.css';
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { Link } from 'wouter';
-import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
-import { inAskingOrder } from '../../../catalogue/check-up/wording.ts';
+import type { CheckUp, Doubt } from '#catalogue/check-up/schema.ts';
+import { inAskingOrder } from '#catalogue/check-up/wording.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

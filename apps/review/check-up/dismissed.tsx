@@ -1,6 +1,6 @@
 // The doubts that were left as they are, each with a button that lists it again.
 import { type ReactNode, useState } from 'react';
-import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
+import type { CheckUp } from '#catalogue/check-up/schema.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -1,6 +1,6 @@
 // Messages of the check-up page.
-import type { CheckUp, Doubt } from '../../../catalogue/check-up/schema.ts';
-import { doubtText, papersText, summaryText } from '../../../catalogue/check-up/wording.ts';
+import type { CheckUp, Doubt } from '#catalogue/check-up/schema.ts';
+import { doubtText, papersText, summaryText } from '#catalogue/check-up/wording.ts';
 import { defineMessages } from '../frame/language.tsx';
 
 const counted = (count: number, one: string, several: string): string =>

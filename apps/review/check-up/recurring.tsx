@@ -1,7 +1,7 @@
 // The parts of the check-up that concern facts: wordings that are often in doubt, and look-alikes that were corrected.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { RecurringDoubt } from '../../../schemas/edits/look-alikes.ts';
+import type { RecurringDoubt } from '#schemas/edits/look-alikes.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';

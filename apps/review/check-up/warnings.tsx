@@ -1,7 +1,7 @@
 // The part of the check-up that leads to the meetings with a warning of lost text or about privacy.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { WarningList } from '../../../catalogue/browse/warnings.ts';
+import type { WarningList } from '#catalogue/browse/warnings.ts';
 import { issueTitles } from '../document/messages/issues.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { counted } from '../frame/counted.ts';

@@ -1,6 +1,6 @@
 // The chart of the listed decisions over time or by topic. A click on a bar narrows the list to it.
 import { lazy, type ReactNode, Suspense, useMemo } from 'react';
-import type { DecisionPage } from '../../../catalogue/decisions/schema.ts';
+import type { DecisionPage } from '#catalogue/decisions/schema.ts';
 import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';

@@ -1,8 +1,8 @@
 // Lets a reviewer overrule the step that the catalogue has made of a measure's earlier passage.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { ListedDecision } from '../../../catalogue/decisions/schema.ts';
-import type { CorrectionState } from '../../../schemas/edits/correction.ts';
+import type { ListedDecision } from '#catalogue/decisions/schema.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
 import { saveEdits } from '../document/editing/reread.ts';
 import { ApiError, api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -1,8 +1,8 @@
 // The page Decisions: filters, a chart over time, and one row for each decision.
 import './decisions.css';
 import type { ReactNode } from 'react';
-import type { DecisionPage } from '../../../catalogue/decisions/schema.ts';
-import { unreadText } from '../../../exports/decisions/facts.ts';
+import type { DecisionPage } from '#catalogue/decisions/schema.ts';
+import { unreadText } from '#exports/decisions/facts.ts';
 import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useLanguage, useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';

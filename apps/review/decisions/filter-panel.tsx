@@ -1,14 +1,9 @@
 // The filters of the list of decisions, each with its counts, and the chips of those that are set.
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
-import {
-  flagFilters,
-  measureKinds,
-  type PersonFilter,
-  personFilterNames,
-} from '../../../catalogue/decisions/filter-names.ts';
-import type { Choice, DecisionFacets } from '../../../catalogue/decisions/schema.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
+import { flagFilters, measureKinds, type PersonFilter, personFilterNames } from '#catalogue/decisions/filter-names.ts';
+import type { Choice, DecisionFacets } from '#catalogue/decisions/schema.ts';
 import { catalogueQuery } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -1,5 +1,5 @@
 // The years, quarters and months of the chart, written as `2024`, `2024-Q2` and `2024-05`.
-import type { Count } from '../../../catalogue/decisions/schema.ts';
+import type { Count } from '#catalogue/decisions/schema.ts';
 
 export const periodKinds = ['year', 'quarter', 'month'] as const;
 export type PeriodKind = (typeof periodKinds)[number];

@@ -1,7 +1,7 @@
 // Shows a decision or another fact at its place on the page, for reading. Nothing in it changes a fact.
 import type { ReactNode } from 'react';
 import { Link, useRoute } from 'wouter';
-import type { DecisionPage, ListedDecision } from '../../../catalogue/decisions/schema.ts';
+import type { DecisionPage, ListedDecision } from '#catalogue/decisions/schema.ts';
 import { factAt, factsOf } from '../document/facts/facts.ts';
 import { Excerpt } from '../document/pages/excerpt.tsx';
 import { useDocument } from '../document/queries.ts';

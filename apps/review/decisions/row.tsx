@@ -1,9 +1,9 @@
 // One decision in the list, and the parts of it that its reader shows too.
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import { addsToTitle, citationOf } from '../../../catalogue/decisions/citation.ts';
-import type { ListedDecision } from '../../../catalogue/decisions/schema.ts';
-import { factsOf, rejectionText } from '../../../exports/decisions/facts.ts';
+import { addsToTitle, citationOf } from '#catalogue/decisions/citation.ts';
+import type { ListedDecision } from '#catalogue/decisions/schema.ts';
+import { factsOf, rejectionText } from '#exports/decisions/facts.ts';
 import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';

@@ -1,5 +1,5 @@
 // The view of the page Decisions, all of which is in its address.
-import { flagFilters, personFilterNames } from '../../../catalogue/decisions/filter-names.ts';
+import { flagFilters, personFilterNames } from '#catalogue/decisions/filter-names.ts';
 import { type Filters, useFilters } from '../frame/filters.ts';
 import type { Parameters } from '../frame/links.ts';
 

@@ -2,7 +2,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { ArchiveMask, ArchiveMaskUpdate, MaskRemoval } from '../../../schemas/edits/masks.ts';
+import type { ArchiveMask, ArchiveMaskUpdate, MaskRemoval } from '#schemas/edits/masks.ts';
 import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

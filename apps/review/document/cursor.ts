@@ -1,8 +1,8 @@
 // What is selected on the document page: a fact or a span of text. The address bar always links to it.
 import { useEffect, useMemo, useState } from 'react';
-import type { Span } from '../../../extractors/text/span.ts';
-import type { Box } from '../../../schemas/pages.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Box } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Fact } from './facts/facts.ts';
 import { linkTarget, linkTo } from './links.ts';
 import { type Selection, selectionOf, spanOf } from './pages/selection.ts';

@@ -5,7 +5,7 @@ import './pages/pages.css';
 import './facts/facts.css';
 import './panel/panel.css';
 import { type ReactNode, useEffect } from 'react';
-import type { CorrectionState } from '../../../schemas/edits/correction.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
 import { ApiError } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';

@@ -1,8 +1,8 @@
 // The dialog that finishes a document: it marks the facts as reviewed, and asks whether they may be published.
 
 import { type ReactNode, useState } from 'react';
-import { unpublishedItems } from '../../../extractors/privacy/closures/unchecked.ts';
-import { reasonToWithhold } from '../../../pipeline/public/withheld.ts';
+import { unpublishedItems } from '#extractors/privacy/closures/unchecked.ts';
+import { reasonToWithhold } from '#pipeline/public/withheld.ts';
 import { useMessages } from '../frame/language.tsx';
 import { messages as answerMessages } from '../publication/messages.ts';
 import { Remark } from '../publish/remark.tsx';

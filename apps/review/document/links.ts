@@ -1,5 +1,5 @@
 // Reads and writes links to a fact (?fact=, or ?doubt=ROLE&start=), an item (?item=) or a span of text (?start=&end=).
-import type { Span } from '../../../extractors/text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Fact, factAt } from './facts/facts.ts';
 import { overlaps } from './pages/geometry.ts';
 

@@ -2,8 +2,8 @@
 import '../archive/model/model.css';
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useState } from 'react';
-import type { RunRequest, RunStatus } from '../../../operations/services/model/schemas.ts';
-import type { ConfiguredModel } from '../../../schemas/assist/model.ts';
+import type { RunRequest, RunStatus } from '#operations/services/model/schemas.ts';
+import type { ConfiguredModel } from '#schemas/assist/model.ts';
 import { ConnectForm } from '../archive/model/connect-form.tsx';
 import { ModelFailure, RequestFailure } from '../archive/model/failure.tsx';
 import { messages } from '../archive/model/messages.ts';

@@ -1,7 +1,7 @@
 // Shows a reviewer the document as the public gets it: its text, and the pages of its PDF.
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { Fragment, type ReactNode, useState } from 'react';
-import type { PublicPreview as Preview, PublicParagraph } from '../../../schemas/public-preview.ts';
+import type { PublicPreview as Preview, PublicParagraph } from '#schemas/public-preview.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { PublicPages } from '../publish/pdf-preview.tsx';

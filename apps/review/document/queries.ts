@@ -2,11 +2,11 @@
 
 import { keepPreviousData, type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
-import type { CorrectionState, Suggestion, SuggestionList } from '../../../schemas/edits/correction.ts';
-import type { MaskSuggestion, MaskSuggestionList, PersonToProtect } from '../../../schemas/edits/masks.ts';
-import type { DocumentAnswer } from '../../../schemas/edits/publication-answer.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { FileMeetings, PageIndex, PageWords } from '../../../schemas/text-layer.ts';
+import type { CorrectionState, Suggestion, SuggestionList } from '#schemas/edits/correction.ts';
+import type { MaskSuggestion, MaskSuggestionList, PersonToProtect } from '#schemas/edits/masks.ts';
+import type { DocumentAnswer } from '#schemas/edits/publication-answer.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import type { FileMeetings, PageIndex, PageWords } from '#schemas/text-layer.ts';
 import { ApiError, api } from '../frame/api.ts';
 import { useCan } from '../frame/session.ts';
 

@@ -2,9 +2,9 @@
 
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
-import { cappedExtraction } from '../../../schemas/contradictory-votes.ts';
-import { isPaperKind } from '../../../schemas/papers.ts';
+import { transcribedBy } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import { cappedExtraction } from '#schemas/contradictory-votes.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';

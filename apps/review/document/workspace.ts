@@ -1,13 +1,13 @@
 // The state that the parts of the document page share.
 
 import { createContext, type RefObject, use, useMemo, useRef, useState } from 'react';
-import { type Reason, withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { type Standing, standingOf } from '../../../pipeline/public/standing.ts';
-import type { CorrectionState } from '../../../schemas/edits/correction.ts';
-import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { FileMeetings } from '../../../schemas/text-layer.ts';
+import { type Reason, withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { type Standing, standingOf } from '#pipeline/public/standing.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import type { FileMeetings } from '#schemas/text-layer.ts';
 import { useCan } from '../frame/session.ts';
 import { type OfferState, useOffer } from '../look-alikes/offer.ts';
 import { useSeries } from '../organization/requests.ts';

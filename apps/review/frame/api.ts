@@ -1,5 +1,5 @@
 // Requests to the HTTP API. The session cookie authenticates them.
-import { appHeader } from '../../server/auth/app-header.ts';
+import { appHeader } from '#apps/server/auth/app-header.ts';
 
 /** The fields of an RFC 9457 response that the app uses. */
 export interface ProblemDetails {

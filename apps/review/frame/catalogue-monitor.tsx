@@ -1,7 +1,7 @@
 // Polls the status of the catalogue, shows it in the header, and refreshes the lists when it changes.
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { CatalogueStatus } from '../../../operations/archive/catalogue-status.ts';
+import type { CatalogueStatus } from '#operations/archive/catalogue-status.ts';
 import { Badge } from '../ui/badge.tsx';
 import { api } from './api.ts';
 import { useFormat } from './format.ts';

@@ -1,5 +1,5 @@
 // Formats dates and numbers in the interface language.
-import { moneyText } from '../../../exports/money.ts';
+import { moneyText } from '#exports/money.ts';
 import { useMessages } from './language.tsx';
 
 export interface Format {

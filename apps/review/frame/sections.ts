@@ -1,5 +1,5 @@
 // The four tabs of the app, and the pages under each.
-import type { Session } from '../../server/auth/session-schema.ts';
+import type { Session } from '#apps/server/auth/session-schema.ts';
 import type { messages } from './messages.ts';
 
 export interface Page {

@@ -1,6 +1,6 @@
 // The signed-in user.
 import { createContext, use } from 'react';
-import type { Session } from '../../server/auth/session-schema.ts';
+import type { Session } from '#apps/server/auth/session-schema.ts';
 import { ApiError, api } from './api.ts';
 
 export const SessionContext = createContext<Session>({ author: '', scopes: [] });

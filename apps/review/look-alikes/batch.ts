@@ -1,9 +1,9 @@
 // Saves or undoes a batch of corrections, one meeting at a time.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
-import type { Batch, BatchMark, BatchResult, LookAlike } from '../../../schemas/edits/look-alikes.ts';
-import type { BatchRequest } from '../../server/routes/look-alikes.ts';
-import type { PromptRequest } from '../../server/routes/prompts.ts';
+import type { BatchRequest } from '#apps/server/routes/look-alikes.ts';
+import type { PromptRequest } from '#apps/server/routes/prompts.ts';
+import type { Batch, BatchMark, BatchResult, LookAlike } from '#schemas/edits/look-alikes.ts';
 import { api } from '../frame/api.ts';
 
 type Request = BatchRequest | Extract<PromptRequest, { action: 'open' }>;

@@ -1,6 +1,6 @@
 // The list of look-alikes, in which a reviewer ticks those to correct.
 import { type ReactNode, useState } from 'react';
-import type { LookAlike, Reading } from '../../../schemas/edits/look-alikes.ts';
+import type { LookAlike, Reading } from '#schemas/edits/look-alikes.ts';
 import { useValueNames } from '../document/facts/value-names.ts';
 import { factMessages } from '../document/messages/facts.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -1,7 +1,7 @@
 // Loads the look-alikes of a correction, and corrects or restores them.
 import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
-import type { BatchMark, LookAlike, Offer } from '../../../schemas/edits/look-alikes.ts';
+import type { BatchMark, LookAlike, Offer } from '#schemas/edits/look-alikes.ts';
 import { api } from '../frame/api.ts';
 import { withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';

@@ -1,7 +1,7 @@
 // A list of places in the minutes, in which a reviewer ticks those to change.
 import './look-alikes.css';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { LookAlike } from '../../../schemas/edits/look-alikes.ts';
+import type { LookAlike } from '#schemas/edits/look-alikes.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';

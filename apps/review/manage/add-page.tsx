@@ -2,7 +2,7 @@
 import '../archive/archive.css';
 import './manage.css';
 import type { ReactNode } from 'react';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
 import { FailuresButton } from '../archive/failures-dialog.tsx';
 import { messages as archiveMessages } from '../archive/messages.ts';
 import { ModelTools } from '../archive/model/tools.tsx';

@@ -1,6 +1,6 @@
 // The people that can be chosen for a merge, with what tells namesakes apart.
 import type { ReactNode } from 'react';
-import type { PeoplePage } from '../../../catalogue/browse/people.ts';
+import type { PeoplePage } from '#catalogue/browse/people.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import { PagedList } from '../ui/paged-list.tsx';
 

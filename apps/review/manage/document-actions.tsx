@@ -2,7 +2,7 @@
 import { AnswerButton } from '../publication/answer-dialog.tsx';
 import './manage.css';
 import { type ReactNode, useState } from 'react';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';

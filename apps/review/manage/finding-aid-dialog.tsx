@@ -1,7 +1,7 @@
 // Shows what a dropped finding aid would change, and applies it.
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useId, useState } from 'react';
-import type { MetadataUpdate } from '../../../pipeline/review/metadata.ts';
+import type { MetadataUpdate } from '#pipeline/jobs/review/metadata.ts';
 import { isFinished, useUploads } from '../archive/upload/upload-queue.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';

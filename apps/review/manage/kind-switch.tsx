@@ -1,9 +1,9 @@
 // Says that a document is a paper, and changes its kind either way with one click.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { MeetingDates } from '../../../catalogue/browse/documents.ts';
-import { isPaperKind } from '../../../schemas/papers.ts';
-import type { DocumentKind, MinutesRecord } from '../../../schemas/record.ts';
+import type { MeetingDates } from '#catalogue/browse/documents.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { DocumentKind, MinutesRecord } from '#schemas/record.ts';
 import { documentKey } from '../document/queries.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';

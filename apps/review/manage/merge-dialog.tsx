@@ -2,7 +2,7 @@
 import './manage.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
-import type { LinkEditRequest, LinkState } from '../../server/catalogue/link-routes.ts';
+import type { LinkEditRequest, LinkState } from '#apps/server/catalogue/link-routes.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -1,8 +1,8 @@
 // The form for the supplied metadata of a document's file. It sends only the values that were changed.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { Supplied } from '../../../schemas/edits/supplied.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { factMessages } from '../document/messages/facts.ts';
 import { detailMessages } from '../document/messages/panels.ts';
 import { documentKey } from '../document/queries.ts';

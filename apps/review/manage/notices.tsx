@@ -1,7 +1,7 @@
 // Notices that the dialogs share: a refused change, and other versions that a change does not reach.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { OtherVersion } from '../../../catalogue/versions/other-versions.ts';
+import type { OtherVersion } from '#catalogue/versions/other-versions.ts';
 import { ApiError, wasSaved } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';

@@ -2,9 +2,9 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { useLocation } from 'wouter';
-import type { MeetingDates } from '../../../catalogue/browse/documents.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { Removal } from '../../server/routes/removal.ts';
+import type { Removal } from '#apps/server/routes/removal.ts';
+import type { MeetingDates } from '#catalogue/browse/documents.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';

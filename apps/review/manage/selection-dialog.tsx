@@ -1,7 +1,7 @@
 // The form that gives the same metadata to the files of several documents.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { ListedDocument } from '../../../catalogue/browse/documents.ts';
+import type { ListedDocument } from '#catalogue/browse/documents.ts';
 import { factMessages } from '../document/messages/facts.ts';
 import { detailMessages } from '../document/messages/panels.ts';
 import { api } from '../frame/api.ts';

@@ -2,7 +2,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { OpenQuestions } from '../../../catalogue/browse/open-questions.ts';
+import type { OpenQuestions } from '#catalogue/browse/open-questions.ts';
 import { catalogueQuery } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';
 import { type Page, steps } from '../frame/sections.ts';

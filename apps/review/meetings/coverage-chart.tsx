@@ -1,7 +1,7 @@
 // A heat map of meetings per body and year. Its cells filter the list of meetings.
 import './coverage.css';
 import { type ReactNode, useState } from 'react';
-import type { BodyCoverage } from '../../../catalogue/browse/overview.ts';
+import type { BodyCoverage } from '#catalogue/browse/overview.ts';
 import { messages } from '../archive/messages.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

@@ -1,7 +1,7 @@
 // The meetings on the start page, each with its papers.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { DocumentPage, ListedDocument } from '../../../catalogue/browse/documents.ts';
+import type { DocumentPage, ListedDocument } from '#catalogue/browse/documents.ts';
 import { ChosenCell, type ListProps } from '../archive/document-list.tsx';
 import { messages as archiveMessages } from '../archive/messages.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';

@@ -2,8 +2,8 @@
 import './meetings.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
-import type { LatestBusiness } from '../../../catalogue/browse/summary.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
+import type { LatestBusiness } from '#catalogue/browse/summary.ts';
 import { filterNames } from '../archive/document-list.tsx';
 import { FailuresButton } from '../archive/failures-dialog.tsx';
 import { messages as archiveMessages } from '../archive/messages.ts';

@@ -1,9 +1,9 @@
 // The items of a meeting's summary, with their decisions, votes, sums and attachments. Procedure is folded away.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { SummaryItem } from '../../../catalogue/browse/summary.ts';
-import type { ListedDecision } from '../../../catalogue/decisions/schema.ts';
-import { tallyOf } from '../../../exports/decisions/facts.ts';
+import type { SummaryItem } from '#catalogue/browse/summary.ts';
+import type { ListedDecision } from '#catalogue/decisions/schema.ts';
+import { tallyOf } from '#exports/decisions/facts.ts';
 import { messages as decisionMessages } from '../decisions/messages.ts';
 import { Facts, Marks, Operative } from '../decisions/row.tsx';
 import { useLanguage, useMessages } from '../frame/language.tsx';

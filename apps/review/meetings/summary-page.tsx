@@ -2,7 +2,7 @@
 import './meetings.css';
 import { type ReactNode, useEffect } from 'react';
 import { Link, Redirect } from 'wouter';
-import type { MeetingSummary } from '../../../catalogue/browse/summary.ts';
+import type { MeetingSummary } from '#catalogue/browse/summary.ts';
 import { FactDialog } from '../decisions/reader.tsx';
 import { ApiError } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';

@@ -3,7 +3,7 @@
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link, useLocation, useParams } from 'wouter';
-import type { FollowedList, FollowedSearch, SearchTimeline } from '../../../catalogue/news/schema.ts';
+import type { FollowedList, FollowedSearch, SearchTimeline } from '#catalogue/news/schema.ts';
 import { Timeline } from '../cases/case-page.tsx';
 import { api, type RequestOptions } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';

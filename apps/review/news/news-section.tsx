@@ -2,8 +2,8 @@
 import './news.css';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { News } from '../../../catalogue/news/schema.ts';
-import { bodyText } from '../../../schemas/organization.ts';
+import type { News } from '#catalogue/news/schema.ts';
+import { bodyText } from '#schemas/organization.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

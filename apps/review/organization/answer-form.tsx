@@ -1,7 +1,7 @@
 // The proposed organization, bodies and currency, to confirm or correct in one step.
 import { type ReactNode, useState } from 'react';
-import type { Proposal } from '../../../catalogue/links/edits/proposals.ts';
-import type { ProposalList } from '../../server/catalogue/organization-routes.ts';
+import type { ProposalList } from '#apps/server/catalogue/organization-routes.ts';
+import type { Proposal } from '#catalogue/links/edits/proposals.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';

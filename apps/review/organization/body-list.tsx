@@ -1,6 +1,6 @@
 // The bodies of an organization, to rename, or to select and merge.
 import { type ReactNode, useId, useState } from 'react';
-import type { Proposal } from '../../../catalogue/links/edits/proposals.ts';
+import type { Proposal } from '#catalogue/links/edits/proposals.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { organizationMessages } from './messages.ts';

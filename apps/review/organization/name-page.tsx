@@ -2,8 +2,8 @@
 import './organization.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { LinkState } from '../../server/catalogue/link-routes.ts';
-import type { ProposalList } from '../../server/catalogue/organization-routes.ts';
+import type { LinkState } from '#apps/server/catalogue/link-routes.ts';
+import type { ProposalList } from '#apps/server/catalogue/organization-routes.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';

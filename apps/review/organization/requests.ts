@@ -1,6 +1,6 @@
 // The requests about an organization or a series.
 import { type UseMutationResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { OrganizationEditState, OrganizationRequest, Series } from '../../server/catalogue/organization-routes.ts';
+import type { OrganizationEditState, OrganizationRequest, Series } from '#apps/server/catalogue/organization-routes.ts';
 import { api } from '../frame/api.ts';
 import { withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';

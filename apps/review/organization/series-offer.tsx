@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';

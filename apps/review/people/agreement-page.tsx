@@ -2,7 +2,7 @@
 import './agreement.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { Agreement } from '../../../catalogue/decisions/agreement.ts';
+import type { Agreement } from '#catalogue/decisions/agreement.ts';
 import { DateField } from '../decisions/fields.tsx';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';

@@ -1,7 +1,7 @@
 // The recorded dissent of a person or their party, newest first.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { PersonDetails } from '../../../catalogue/browse/person.ts';
+import type { PersonDetails } from '#catalogue/browse/person.ts';
 import { Operative } from '../cases/operative.tsx';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

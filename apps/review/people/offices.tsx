@@ -1,7 +1,7 @@
 // The offices of a person, newest first.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { PersonDetails } from '../../../catalogue/browse/person.ts';
+import type { PersonDetails } from '#catalogue/browse/person.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';

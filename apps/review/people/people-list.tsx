@@ -2,8 +2,8 @@
 import './person.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
-import type { PeoplePage } from '../../../catalogue/browse/people.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
+import type { PeoplePage } from '#catalogue/browse/people.ts';
 import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { type Filters, useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

@@ -2,7 +2,7 @@
 import './person.css';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { PersonDetails } from '../../../catalogue/browse/person.ts';
+import type { PersonDetails } from '#catalogue/browse/person.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

@@ -1,6 +1,6 @@
 // The steps of answering a recurring prompt: its places, the answer, and what became of it.
 import { type ReactNode, useState } from 'react';
-import type { Opening, Prompt } from '../../../schemas/edits/prompts.ts';
+import type { Opening, Prompt } from '#schemas/edits/prompts.ts';
 import { ArchiveMasks } from '../document/archive-masks.tsx';
 import { useMessages } from '../frame/language.tsx';
 import { byMeeting, newBatchId, useBatch } from '../look-alikes/batch.ts';

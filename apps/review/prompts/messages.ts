@@ -1,5 +1,5 @@
 // Messages about the privacy prompts that recur in an archive.
-import type { Prompt } from '../../../schemas/edits/prompts.ts';
+import type { Prompt } from '#schemas/edits/prompts.ts';
 import { counted } from '../frame/counted.ts';
 import { defineMessages } from '../frame/language.tsx';
 

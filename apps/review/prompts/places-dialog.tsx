@@ -1,7 +1,7 @@
 // Shows the places of a recurring prompt, and takes the answer for the whole archive.
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { Prompt, PromptPlace } from '../../../schemas/edits/prompts.ts';
+import type { Prompt, PromptPlace } from '#schemas/edits/prompts.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { AnswerList, PlaceGroup, PlaceLink, useTicks } from '../look-alikes/place-list.tsx';

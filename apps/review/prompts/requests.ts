@@ -1,7 +1,7 @@
 // Loads the privacy prompts that recur, and dismisses or restores one.
 import { type UseMutationResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { PromptList } from '../../../schemas/edits/prompts.ts';
-import type { PromptRequest } from '../../server/routes/prompts.ts';
+import type { PromptRequest } from '#apps/server/routes/prompts.ts';
+import type { PromptList } from '#schemas/edits/prompts.ts';
 import { api } from '../frame/api.ts';
 import { withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';

@@ -2,7 +2,7 @@
 import '../manage/manage.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { AnswerChange, AnswerReport, AnswerRequest } from '../../../schemas/edits/publication-answer.ts';
+import type { AnswerChange, AnswerReport, AnswerRequest } from '#schemas/edits/publication-answer.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';

@@ -1,6 +1,6 @@
 // Asks whether the public may see an upload: before it, or else once its files have arrived.
 import { type ReactNode, useState } from 'react';
-import { type PublicationAnswer, publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
+import { type PublicationAnswer, publicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { markAnswered, useUploads } from '../archive/upload/upload-queue.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';

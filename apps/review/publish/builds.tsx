@@ -3,9 +3,9 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { BuildRequest, BuildStatus } from '../../../operations/services/builds/schemas.ts';
-import type { SiteSettings } from '../../../operations/services/builds/settings.ts';
-import type { BuildList } from '../../server/publishing/build-routes.ts';
+import type { BuildList } from '#apps/server/publishing/build-routes.ts';
+import type { BuildRequest, BuildStatus } from '#operations/services/builds/schemas.ts';
+import type { SiteSettings } from '#operations/services/builds/settings.ts';
 import { api, request } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';

@@ -3,12 +3,12 @@
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { recordedObstacle, suggestedObstacle } from '../../../pipeline/public/obstacles.ts';
-import { uncheckedText } from '../../../pipeline/public/unchecked-text.ts';
-import type { CorrectionState, Edit } from '../../../schemas/edits/correction.ts';
-import type { MaskSuggestionList } from '../../../schemas/edits/masks.ts';
-import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { recordedObstacle, suggestedObstacle } from '#pipeline/public/obstacles.ts';
+import { uncheckedText } from '#pipeline/public/unchecked-text.ts';
+import type { CorrectionState, Edit } from '#schemas/edits/correction.ts';
+import type { MaskSuggestionList } from '#schemas/edits/masks.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

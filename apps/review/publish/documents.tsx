@@ -3,8 +3,8 @@
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { DocumentPage } from '../../../catalogue/browse/documents.ts';
-import type { PublicationPage } from '../../../operations/tasks/publication/list.ts';
+import type { DocumentPage } from '#catalogue/browse/documents.ts';
+import type { PublicationPage } from '#operations/tasks/publication/list.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';

@@ -1,8 +1,8 @@
 // Warns in a row of the list that its document will be skipped when several are approved.
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { suggestedObstacle } from '../../../pipeline/public/obstacles.ts';
-import type { MaskSuggestionList } from '../../../schemas/edits/masks.ts';
+import { suggestedObstacle } from '#pipeline/public/obstacles.ts';
+import type { MaskSuggestionList } from '#schemas/edits/masks.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { messages } from './messages.ts';

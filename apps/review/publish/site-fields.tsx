@@ -1,6 +1,6 @@
 // The fields for the settings of the website.
 import type { ReactNode } from 'react';
-import type { SiteSettings } from '../../../operations/services/builds/settings.ts';
+import type { SiteSettings } from '#operations/services/builds/settings.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { messages } from './messages.ts';

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { ComparedHit, ComparedOrganization, Comparison } from '../../../catalogue/browse/comparison-schema.ts';
-import { isPassages } from '../../../catalogue/search/definitions.ts';
+import type { ComparedHit, ComparedOrganization, Comparison } from '#catalogue/browse/comparison-schema.ts';
+import { isPassages } from '#catalogue/search/definitions.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

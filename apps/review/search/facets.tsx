@@ -1,7 +1,7 @@
 // The facets of a search, and the chips of those that are selected.
 
 import { type ReactNode, useState } from 'react';
-import type { FacetValue, SearchFacets } from '../../../catalogue/browse/facets.ts';
+import type { FacetValue, SearchFacets } from '#catalogue/browse/facets.ts';
 import { messages as decisionMessages } from '../decisions/messages.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

@@ -1,11 +1,11 @@
 // One search result. Its links open the document at the text that matched.
 import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { MarkedText, SearchResult } from '../../../catalogue/browse/results.ts';
-import type { SimilarList } from '../../../catalogue/browse/similar.ts';
-import { isPassages } from '../../../catalogue/search/definitions.ts';
-import { resultLines } from '../../../exports/result-lines.ts';
-import { markedOutcomes } from '../../../schemas/decision-summary.ts';
+import type { MarkedText, SearchResult } from '#catalogue/browse/results.ts';
+import type { SimilarList } from '#catalogue/browse/similar.ts';
+import { isPassages } from '#catalogue/search/definitions.ts';
+import { resultLines } from '#exports/result-lines.ts';
+import { markedOutcomes } from '#schemas/decision-summary.ts';
 import { LinkDialog } from '../cases/matter-edits.tsx';
 import { messages as caseMessages } from '../cases/messages.ts';
 import { useCatalogue } from '../frame/catalogue.ts';

@@ -1,7 +1,7 @@
 // The search box in the header. On the pages of a search it shows the query, and a new one keeps the filters.
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
-import { searchLimits } from '../../../catalogue/search/limits.ts';
+import { searchLimits } from '#catalogue/search/limits.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';
 import { withQuery } from '../frame/links.ts';

@@ -2,11 +2,11 @@
 import './search.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { CaseList } from '../../../catalogue/browse/cases.ts';
-import type { SearchFacets } from '../../../catalogue/browse/facets.ts';
-import type { PeoplePage } from '../../../catalogue/browse/people.ts';
-import type { ResultPage } from '../../../catalogue/browse/results.ts';
-import { searchLimits } from '../../../catalogue/search/limits.ts';
+import type { CaseList } from '#catalogue/browse/cases.ts';
+import type { SearchFacets } from '#catalogue/browse/facets.ts';
+import type { PeoplePage } from '#catalogue/browse/people.ts';
+import type { ResultPage } from '#catalogue/browse/results.ts';
+import { searchLimits } from '#catalogue/search/limits.ts';
 import { useCatalogue, useCataloguePages } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';

@@ -1,7 +1,7 @@
 // Shows whether the OCR models are installed, with a button that downloads them.
 import { type UseQueryResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { OcrModels } from '../../server/routes/ocr-models.ts';
+import type { OcrModels } from '#apps/server/routes/ocr-models.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';

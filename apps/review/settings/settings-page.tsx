@@ -1,6 +1,6 @@
 // The page for what is set up once on this machine.
 import type { ReactNode } from 'react';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
 import { ModelTools } from '../archive/model/tools.tsx';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -1,6 +1,6 @@
 // One side of Sort: its files in groups of similar names, to select singly or by the group.
 import { type ReactNode, useState } from 'react';
-import type { FileGroups, Side, SortedFile } from '../../../catalogue/browse/kinds.ts';
+import type { FileGroups, Side, SortedFile } from '#catalogue/browse/kinds.ts';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';

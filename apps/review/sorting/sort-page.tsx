@@ -2,8 +2,8 @@
 import './sorting.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
-import type { Side } from '../../../catalogue/browse/kinds.ts';
-import type { SortingReport } from '../../../operations/tasks/documents/sorting.ts';
+import type { Side } from '#catalogue/browse/kinds.ts';
+import type { SortingReport } from '#operations/tasks/documents/catalogued.ts';
 import { api } from '../frame/api.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';

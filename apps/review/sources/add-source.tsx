@@ -1,9 +1,9 @@
 // The form that shows what an address or a folder holds, and then adds it as a source.
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import { type PublicationAnswer, publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
-import type { SourcePreview } from '../../../schemas/updates.ts';
-import type { SourceFilters } from '../../../schemas/web.ts';
+import { type PublicationAnswer, publicationAnswer } from '#schemas/edits/publication-answer.ts';
+import type { SourcePreview } from '#schemas/updates.ts';
+import type { SourceFilters } from '#schemas/web.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';

@@ -1,6 +1,6 @@
 // The bodies at a web address, with their years and counts, to choose from.
 import type { ReactNode } from 'react';
-import type { FoundBody } from '../../../schemas/web.ts';
+import type { FoundBody } from '#schemas/web.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { messages } from './messages.ts';

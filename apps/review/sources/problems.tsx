@@ -1,7 +1,7 @@
 // The problems of a source or an output.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { Problem } from '../../../schemas/updates.ts';
+import type { Problem } from '#schemas/updates.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
 import { messages } from './messages.ts';

@@ -1,6 +1,6 @@
 // Reads and changes the sources and outputs. Every change answers with their new state.
 import { keepPreviousData, type UseMutationResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { SourceMeeting, UpdateStatus } from '../../../schemas/updates.ts';
+import type { SourceMeeting, UpdateStatus } from '#schemas/updates.ts';
 import { api, type RequestOptions } from '../frame/api.ts';
 import { pollInterval } from '../teach/progress.tsx';
 

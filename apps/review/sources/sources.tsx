@@ -1,7 +1,7 @@
 // The sources and outputs of the archive, each with its last result. Only for an administrator.
 import './sources.css';
 import { type ReactNode, useState } from 'react';
-import { isSource, type ShownPlace, withMeetings } from '../../../schemas/updates.ts';
+import { isSource, type ShownPlace, withMeetings } from '#schemas/updates.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';

@@ -3,9 +3,9 @@
 import { type UseInfiniteQueryResult, useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { AmountPage, ListedAmount } from '../../../catalogue/browse/spending.ts';
-import type { Coverage, SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
-import type { CorrectionState } from '../../../schemas/edits/correction.ts';
+import type { AmountPage, ListedAmount } from '#catalogue/browse/spending.ts';
+import type { Coverage, SpendingYears } from '#catalogue/browse/spending-schema.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
 import { Operative } from '../cases/operative.tsx';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';

@@ -1,7 +1,7 @@
 // The buttons and dialogs that correct one sum: its value, or who receives it.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ComponentProps, type ReactNode, useState } from 'react';
-import type { ListedAmount } from '../../../catalogue/browse/spending.ts';
+import type { ListedAmount } from '#catalogue/browse/spending.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';

@@ -1,10 +1,10 @@
 // Shows a sum of money, links it to the amounts behind it, and says how complete it is.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { uncheckedOf } from '../../../catalogue/browse/checked-sums.ts';
-import type { AmountStatus, ListedAmount } from '../../../catalogue/browse/spending.ts';
-import type { SpendingYear, SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
-import { leftOutReasons } from '../../../exports/left-out-reasons.ts';
+import { uncheckedOf } from '#catalogue/browse/checked-sums.ts';
+import type { AmountStatus, ListedAmount } from '#catalogue/browse/spending.ts';
+import type { SpendingYear, SpendingYears } from '#catalogue/browse/spending-schema.ts';
+import { leftOutReasons } from '#exports/left-out-reasons.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, type Parameters, withQuery } from '../frame/links.ts';

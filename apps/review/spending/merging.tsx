@@ -1,7 +1,7 @@
 // Merges payees: those that a reviewer chooses, or those that the check-up suggests.
 import type { ReactNode } from 'react';
-import type { PayeeTotal, SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
-import type { PayeeDoubt } from '../../../catalogue/check-up/schema.ts';
+import type { PayeeTotal, SpendingYears } from '#catalogue/browse/spending-schema.ts';
+import type { PayeeDoubt } from '#catalogue/check-up/schema.ts';
 import { type Done, useAnswer } from '../check-up/answer.ts';
 import { messages as checkUpMessages } from '../check-up/messages.ts';
 import { useCatalogue } from '../frame/catalogue.ts';

@@ -1,8 +1,8 @@
 // Detects amounts of one decision that may be the same money, so that they must not be added up.
 //
 //   … estimated at €31,000 a year, or €124,000 for the four years of the contract.
-import { bareClaim } from '../../../extractors/assemble/same/claim.ts';
-import { compare } from '../../../extractors/assemble/same/compare.ts';
+import { bareClaim } from '#extractors/assemble/same/claim.ts';
+import { compare } from '#extractors/assemble/same/compare.ts';
 
 interface Printed {
   readonly value: number;

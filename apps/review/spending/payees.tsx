@@ -1,10 +1,10 @@
 // Lists who was paid, largest first, and the decisions behind each payee's figures.
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import { ranked } from '../../../catalogue/browse/checked-sums.ts';
-import { noPayee } from '../../../catalogue/browse/no-payee.ts';
-import type { AmountStatus } from '../../../catalogue/browse/spending.ts';
-import type { PayeeTotal } from '../../../catalogue/browse/spending-schema.ts';
+import { ranked } from '#catalogue/browse/checked-sums.ts';
+import { noPayee } from '#catalogue/browse/no-payee.ts';
+import type { AmountStatus } from '#catalogue/browse/spending.ts';
+import type { PayeeTotal } from '#catalogue/browse/spending-schema.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';

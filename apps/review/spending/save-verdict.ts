@@ -1,7 +1,7 @@
 // Counts amounts of one decision or item, leaves them out, or corrects their value or payee.
-import type { SumToCheck } from '../../../catalogue/browse/largest-sums.ts';
-import type { ListedAmount } from '../../../catalogue/browse/spending.ts';
-import type { CorrectionState, Edit } from '../../../schemas/edits/correction.ts';
+import type { SumToCheck } from '#catalogue/browse/largest-sums.ts';
+import type { ListedAmount } from '#catalogue/browse/spending.ts';
+import type { CorrectionState, Edit } from '#schemas/edits/correction.ts';
 import { saveEdits } from '../document/editing/reread.ts';
 import { ApiError, api } from '../frame/api.ts';
 

@@ -1,6 +1,6 @@
 // Chooses the body and the years that the spending page covers.
 import type { ReactNode } from 'react';
-import type { Coverage } from '../../../catalogue/browse/spending-schema.ts';
+import type { Coverage } from '#catalogue/browse/spending-schema.ts';
 import type { Filters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';
 import { bodyNames } from '../ui/body-names.ts';

@@ -2,8 +2,8 @@
 import './spending.css';
 import { Fragment, type ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { AmountStatus } from '../../../catalogue/browse/spending.ts';
-import type { Coverage, SpendingYear, SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
+import type { AmountStatus } from '#catalogue/browse/spending.ts';
+import type { Coverage, SpendingYear, SpendingYears } from '#catalogue/browse/spending-schema.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useFormat } from '../frame/format.ts';

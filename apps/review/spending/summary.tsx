@@ -1,7 +1,7 @@
 // The first figures of the spending page: what is confirmed, and beside it what is not, with the ways to check that.
 import { type ReactNode, useState } from 'react';
-import { uncheckedOf } from '../../../catalogue/browse/checked-sums.ts';
-import type { LeftOutCount, SpendingYear } from '../../../catalogue/browse/spending-schema.ts';
+import { uncheckedOf } from '#catalogue/browse/checked-sums.ts';
+import type { LeftOutCount, SpendingYear } from '#catalogue/browse/spending-schema.ts';
 import { ModelRunButton } from '../archive/model/run-dialog.tsx';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

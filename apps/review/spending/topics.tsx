@@ -1,7 +1,7 @@
 // Charts the spending on each topic. A click on a bar limits the page to that topic.
 import { Fragment, type ReactNode } from 'react';
-import type { SpendingYears } from '../../../catalogue/browse/spending-schema.ts';
-import { noTopic } from '../../../catalogue/decisions/filter-names.ts';
+import type { SpendingYears } from '#catalogue/browse/spending-schema.ts';
+import { noTopic } from '#catalogue/decisions/filter-names.ts';
 import { messages as decisionMessages } from '../decisions/messages.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';

@@ -1,6 +1,6 @@
 // The ready questions and the descriptions of the tables. They come from the manual, which is in English.
 import type { ReactNode } from 'react';
-import type { SqlGuide } from '../../../catalogue/query/guide.ts';
+import type { SqlGuide } from '#catalogue/query/guide.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { messages } from './messages.ts';

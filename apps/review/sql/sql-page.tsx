@@ -2,8 +2,8 @@
 import './sql.css';
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useState } from 'react';
-import type { SqlGuide } from '../../../catalogue/query/guide.ts';
-import type { SqlResult } from '../../server/catalogue/sql-result.ts';
+import type { SqlResult } from '#apps/server/catalogue/sql-result.ts';
+import type { SqlGuide } from '#catalogue/query/guide.ts';
 import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';

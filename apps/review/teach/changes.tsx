@@ -1,8 +1,8 @@
 // The preview of a learned profile: for each document, the facts that differ before and after.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { FactSummary } from '../../../schemas/edits/correction.ts';
-import type { Preview } from '../../../schemas/learning/teaching.ts';
+import type { FactSummary } from '#schemas/edits/correction.ts';
+import type { Preview } from '#schemas/learning/teaching.ts';
 import { factMessages } from '../document/messages/facts.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

@@ -1,6 +1,6 @@
 // Says in plain words what a profile has learned, and what that does to the previewed documents.
 import type { ReactNode } from 'react';
-import type { Effect, Lesson, Preview } from '../../../schemas/learning/teaching.ts';
+import type { Effect, Lesson, Preview } from '#schemas/learning/teaching.ts';
 import { factMessages } from '../document/messages/facts.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useTerm } from '../ui/term.tsx';

@@ -3,7 +3,7 @@ import './teach.css';
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, Redirect, useSearchParams } from 'wouter';
-import type { LearningJob } from '../../../schemas/learning/teaching.ts';
+import type { LearningJob } from '#schemas/learning/teaching.ts';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useTitle } from '../frame/title.ts';

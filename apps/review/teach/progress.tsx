@@ -1,6 +1,6 @@
 // Shows how far the server has come with a job.
 import type { ReactNode } from 'react';
-import type { Progress } from '../../../schemas/learning/teaching.ts';
+import type { Progress } from '#schemas/learning/teaching.ts';
 import { useFormat } from '../frame/format.ts';
 
 /** In milliseconds. */

@@ -2,7 +2,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import type { QueuedDocument, QueuedTemplate, ReviewQueue } from '../../../schemas/learning/teaching.ts';
+import type { QueuedDocument, QueuedTemplate, ReviewQueue } from '#schemas/learning/teaching.ts';
 import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';

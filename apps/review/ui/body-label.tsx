@@ -1,7 +1,7 @@
 // The name of a body, followed in small print by its organization and a detail.
 import { useQuery } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import type { Overview } from '../../../catalogue/browse/overview.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
 import { catalogueQuery } from '../frame/catalogue.ts';
 import { bodyNames, organizationsIn } from './body-names.ts';
 

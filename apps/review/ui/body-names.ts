@@ -1,5 +1,5 @@
 // Shows a body together with its organization.
-import type { Overview } from '../../../catalogue/browse/overview.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
 
 const wordsOf = (name: string): string =>
   ` ${name

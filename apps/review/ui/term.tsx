@@ -1,6 +1,6 @@
 // Shows an enumerated value of a record in the interface language.
 import type { ReactNode } from 'react';
-import { markedOutcome } from '../../../exports/labels.ts';
+import { markedOutcome } from '#exports/labels.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { Badge, type Tone } from './badge.tsx';
 import { terms } from './terms.ts';

@@ -8,7 +8,7 @@ import {
   resultLabels,
   roleLabels,
   topicLabels,
-} from '../../../exports/labels.ts';
+} from '#exports/labels.ts';
 import { defineMessages } from '../frame/language.tsx';
 
 export const terms = defineMessages({

@@ -1,7 +1,7 @@
 // Charts a figure for each topic. A click on a bar chooses that topic, and a second click drops the choice.
 import './topic-bars.css';
 import type { ReactNode } from 'react';
-import { noTopic } from '../../../catalogue/decisions/filter-names.ts';
+import { noTopic } from '#catalogue/decisions/filter-names.ts';
 import { useTerm } from './term.tsx';
 
 interface TopicBarsProps {

@@ -2,7 +2,7 @@
 import cookie from '@fastify/cookie';
 import rateLimit from '@fastify/rate-limit';
 import type { FastifyContextConfig, FastifyRequest } from 'fastify';
-import type { Sessions } from '../../../operations/services/sessions.ts';
+import type { Sessions } from '#operations/services/sessions.ts';
 import { type AccessKey, findKey, type Scope, secretIn } from '../access-keys.ts';
 import type { App } from '../app.ts';
 import { HttpError } from '../http-errors.ts';

@@ -1,39 +1,38 @@
 // Routes that list documents and failures, count them, and retry a failure.
 
 import * as z from 'zod';
-import { recurrences, recurrencesQuery } from '../../../catalogue/browse/disputes.ts';
-import { documentPage, documentsQuery, meetingDates } from '../../../catalogue/browse/documents.ts';
-import { failurePage, failuresQuery } from '../../../catalogue/browse/failures.ts';
-import { overview } from '../../../catalogue/browse/overview.ts';
-import { catalogueStatus } from '../../../operations/archive/catalogue-status.ts';
-import { rejectedFile } from '../../../pipeline/intake/files/rejected.ts';
-import { organizationFilter } from '../../../schemas/organization.ts';
+import { recurrences, recurrencesQuery } from '#catalogue/browse/disputes.ts';
+import { documentPage, documentsQuery, meetingDates } from '#catalogue/browse/documents.ts';
+import { failurePage, failuresQuery } from '#catalogue/browse/failures.ts';
+import { overview } from '#catalogue/browse/overview.ts';
+import { catalogueStatus } from '#operations/archive/catalogue-status.ts';
+import { rejectedFile } from '#pipeline/jobs/intake/files/rejected.ts';
+import { organizationFilter } from '#schemas/organization.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
+import { addTaskRoute } from '../task-route.ts';
 import { addDeliveryRoutes } from './delivery-routes.ts';
-import { addTaskRoute } from './query-route.ts';
 
 const config = { scope: 'read', hasPublicView: true } as const;
 
 export function addArchiveRoutes(app: App, context: ServerContext): void {
   const { archive } = context;
-  const schema = {
+  addTaskRoute(app, archive, {
+    url: '/v1/documents',
     summary: 'List documents by meeting date',
-    querystring: documentsQuery,
-    response: { 200: documentPage, ...errorResponses },
-  };
-  app.get('/v1/documents', { config, schema }, (request) =>
-    archive.run('documents', { ...request.query, public: isPublicRequest(request) }),
-  );
+    query: documentsQuery,
+    response: documentPage,
+    hasPublicView: true,
+    task: 'documents',
+  });
   addTaskRoute(app, archive, {
     url: '/v1/meeting-dates',
     summary: "The dates of a file's meetings",
     query: z.strictObject({ file: documentPath.shape.id }),
     response: meetingDates,
-    hasPublicView: false,
     task: 'meetingDatesOfFile',
   });
   addTaskRoute(app, archive, {
@@ -41,7 +40,6 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     summary: 'List the documents in which a dispute recurs',
     query: recurrencesQuery,
     response: recurrences,
-    hasPublicView: false,
     task: 'disputeRecurrences',
   });
   addTaskRoute(app, archive, {
@@ -49,7 +47,6 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     summary: 'List failed documents, with advice',
     query: failuresQuery,
     response: failurePage,
-    hasPublicView: false,
     task: 'failedDocuments',
   });
   app.get(
@@ -78,14 +75,14 @@ export function addArchiveRoutes(app: App, context: ServerContext): void {
     async (request, reply) =>
       reply.code(200).send(await archive.run('catalogueStatus', { public: isPublicRequest(request) })),
   );
-  const counts = {
+  addTaskRoute(app, archive, {
+    url: '/v1/overview',
     summary: 'Count documents, and meetings per body and year',
-    querystring: z.object({ organization: organizationFilter }),
-    response: { 200: overview, ...errorResponses },
-  };
-  app.get('/v1/overview', { config, schema: counts }, (request) =>
-    archive.run('overview', { ...request.query, public: isPublicRequest(request) }),
-  );
+    query: z.object({ organization: organizationFilter }),
+    response: overview,
+    hasPublicView: true,
+    task: 'overview',
+  });
   addRetry(app, context);
   addDeliveryRoutes(app, context);
 }

@@ -1,14 +1,14 @@
 // Routes that give the check-up of the archive, and settle or dismiss a doubt. They have no public view.
 
 import * as z from 'zod';
-import { warningList, warningsQuery } from '../../../catalogue/browse/warnings.ts';
-import { checkUp, undo } from '../../../catalogue/check-up/schema.ts';
-import { organizationFilter } from '../../../schemas/organization.ts';
+import { warningList, warningsQuery } from '#catalogue/browse/warnings.ts';
+import { checkUp, undo } from '#catalogue/check-up/schema.ts';
+import { organizationFilter } from '#schemas/organization.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
 import { flag } from '../schemas.ts';
-import { addTaskRoute } from './query-route.ts';
+import { addTaskRoute } from '../task-route.ts';
 
 const withUndo = z.boolean().optional().describe('respond with what `POST /v1/check-up/undo` takes');
 
@@ -31,32 +31,23 @@ const doubtRequest = z.discriminatedUnion('action', [
 export type DoubtRequest = z.infer<typeof doubtRequest>;
 
 export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
-  app.get(
-    '/v1/check-up',
-    {
-      config: { scope: 'read' },
-      schema: {
-        summary: 'What was understood of the archive, and the doubts with the widest effect',
-        querystring: z.object({
-          all: flag.describe('every doubt, also the dismissed ones'),
-          organization: organizationFilter,
-          lookAlikes: z
-            .enum(['true', 'false'])
-            .default('true')
-            .describe('`false` does not count them, which is quicker'),
-        }),
-        response: { 200: checkUp, ...errorResponses },
-      },
-    },
-    ({ query }) =>
-      archive.run('checkUp', { ...query, all: query.all === 'true', lookAlikes: query.lookAlikes === 'true' }),
-  );
+  addTaskRoute(app, archive, {
+    url: '/v1/check-up',
+    summary: 'What was understood of the archive, and the doubts with the widest effect',
+    query: z.object({
+      all: flag.describe('every doubt, also the dismissed ones'),
+      organization: organizationFilter,
+      lookAlikes: z.enum(['true', 'false']).default('true').describe('`false` does not count them, which is quicker'),
+    }),
+    response: checkUp,
+    input: (query) => ({ ...query, all: query.all === 'true', lookAlikes: query.lookAlikes === 'true' }),
+    task: 'checkUp',
+  });
   addTaskRoute(app, archive, {
     url: '/v1/warnings',
     summary: 'List the meetings with a warning of lost text or about privacy',
     query: warningsQuery,
     response: warningList,
-    hasPublicView: false,
     task: 'warnings',
   });
   app.post(

@@ -1,16 +1,16 @@
 // Routes for the list of decisions, its downloads, and the votes across members.
 import { Readable } from 'node:stream';
 import * as z from 'zod';
-import { latestBusiness, latestQuery } from '../../../catalogue/browse/summary.ts';
-import { agreement, agreementQuery } from '../../../catalogue/decisions/agreement.ts';
-import { decisionSelection, decisionsQuery } from '../../../catalogue/decisions/options.ts';
-import { decisionPage } from '../../../catalogue/decisions/schema.ts';
-import type { Archive } from '../../../operations/archive/archive.ts';
+import { latestBusiness, latestQuery } from '#catalogue/browse/summary.ts';
+import { agreement, agreementQuery } from '#catalogue/decisions/agreement.ts';
+import { decisionSelection, decisionsQuery } from '#catalogue/decisions/options.ts';
+import { decisionPage } from '#catalogue/decisions/schema.ts';
+import type { Archive } from '#operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { content, errorResponses } from '../responses.ts';
+import { addTaskRoute } from '../task-route.ts';
 import { asDownload, downloadQuery, localeOf, spreadsheetTypes } from './download.ts';
-import { addTaskRoute } from './query-route.ts';
 
 /** The same field for an address, in which every value is text. */
 function fromText<Field extends z.ZodType>(field: Field, parse: (text: string) => unknown) {

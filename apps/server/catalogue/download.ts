@@ -1,8 +1,8 @@
 // What the routes that send a spreadsheet share.
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod';
-import { typedText } from '../../../catalogue/browse/parameters.ts';
-import { isLocale } from '../../../exports/csv/csv.ts';
+import { typedText } from '#catalogue/browse/parameters.ts';
+import { isLocale } from '#exports/csv/csv.ts';
 
 export const downloadQuery = z.strictObject({
   locale: typedText

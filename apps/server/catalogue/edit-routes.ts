@@ -1,8 +1,8 @@
 // What the routes that edit links have in common: each subject has a latest edit, which an undo reverts.
 
 import * as z from 'zod';
-import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
-import { afterSaving } from '../../../pipeline/store/edits/after-saving.ts';
+import type { LinkEdit } from '#catalogue/links/edits/repository.ts';
+import { afterSaving } from '#pipeline/store/edits/after-saving.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 

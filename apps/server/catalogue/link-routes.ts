@@ -1,21 +1,25 @@
 // Routes that edit bodies, people, offices and payees, and list the other versions of a file.
 
 import * as z from 'zod';
-import { otherVersion } from '../../../catalogue/versions/other-versions.ts';
-import { mergeRequest, renameRequest, splitRequest } from '../../../operations/tasks/links/names.ts';
-import { editPayees } from '../../../operations/tasks/links/payees.ts';
-import { editRoster } from '../../../operations/tasks/links/roster.ts';
-import { typedName } from '../../../operations/tasks/links/saving.ts';
-import type { InputOf } from '../../../operations/tasks/registry.ts';
-import { replacementsOfFiles } from '../../../operations/tasks/subjects/replacements.ts';
-import { afterSaving } from '../../../pipeline/store/edits/after-saving.ts';
-import { replacement } from '../../../schemas/replacement.ts';
+import { otherVersion } from '#catalogue/versions/other-versions.ts';
+import {
+  editPayees,
+  editRoster,
+  mergeRequest,
+  renameRequest,
+  splitRequest,
+  typedName,
+} from '#operations/tasks/links.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
+import { replacementsOfFiles } from '#operations/tasks/subjects.ts';
+import { afterSaving } from '#pipeline/store/edits/after-saving.ts';
+import { replacement } from '#schemas/replacement.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
+import { addTaskRoute } from '../task-route.ts';
 import { addEditRoutes, editState, undoRequest } from './edit-routes.ts';
 import { addOrganizationRoutes } from './organization-routes.ts';
-import { addTaskRoute } from './query-route.ts';
 
 /** Each one is looked up among all bodies or people, which blocks the server meanwhile. */
 const maxTargets = 100;
@@ -93,7 +97,6 @@ export function addLinkRoutes(app: App, context: ServerContext): void {
     summary: "The versions of a file's meetings that are in other files",
     query: z.strictObject({ file: documentPath.shape.id }),
     response: z.strictObject({ versions: z.array(otherVersion) }),
-    hasPublicView: false,
     task: 'versionsOfFile',
   });
   addTaskRoute(app, archive, {
@@ -104,7 +107,6 @@ export function addLinkRoutes(app: App, context: ServerContext): void {
       replacements: z.array(replacement),
       papers: z.array(z.string()).describe('those of the files that are not minutes'),
     }),
-    hasPublicView: false,
     task: 'replacementsOfFiles',
   });
 }

@@ -1,7 +1,7 @@
 // Routes that link two items, mark a matter as settled, divide a case, and undo each.
 
 import * as z from 'zod';
-import { editMatter } from '../../../operations/tasks/links/matters.ts';
+import { editMatter } from '#operations/tasks/links.ts';
 import type { App, ServerContext } from '../app.ts';
 import { addEditRoutes, editState, undoRequest } from './edit-routes.ts';
 

@@ -1,15 +1,13 @@
 // Routes that propose whose minutes the archive holds, and save the answer.
 
 import * as z from 'zod';
-import { proposal } from '../../../catalogue/links/edits/proposals.ts';
-import { editOrganization } from '../../../operations/tasks/links/organization.ts';
+import { proposal } from '#catalogue/links/edits/proposals.ts';
+import { editOrganization } from '#operations/tasks/links.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';
+import { addTaskRoute } from '../task-route.ts';
 import { addEditRoutes, editState, undoRequest } from './edit-routes.ts';
-import { addTaskRoute } from './query-route.ts';
-
-const config = { scope: 'review' } as const;
 
 const organizationRequest = z.discriminatedUnion('action', [...editOrganization.input.options, undoRequest]);
 export type OrganizationRequest = z.infer<typeof organizationRequest>;
@@ -28,17 +26,9 @@ export type Series = z.infer<typeof series>;
 
 export function addOrganizationRoutes(app: App, context: ServerContext): void {
   const { archive } = context;
-  app.get(
-    '/v1/organizations',
-    {
-      config,
-      schema: {
-        summary: 'Propose each organization with its bodies and currency',
-        response: { 200: proposalList, ...errorResponses },
-      },
-    },
-    () => archive.run('proposeOrganizations', {}),
-  );
+  const summary = 'Propose each organization with its bodies and currency';
+  const schema = { summary, response: { 200: proposalList, ...errorResponses } };
+  app.get('/v1/organizations', { config: { scope: 'review' }, schema }, () => archive.run('proposeOrganizations', {}));
   addEditRoutes<Exclude<OrganizationRequest, { action: 'undo' }>>(app, context, {
     url: '/v1/organizations',
     subject: 'organization',
@@ -52,7 +42,6 @@ export function addOrganizationRoutes(app: App, context: ServerContext): void {
     summary: 'The other meetings that name their body as this one does, or not at all',
     query: z.strictObject({ document: documentPath.shape.id }),
     response: series,
-    hasPublicView: false,
     task: 'meetingSeries',
   });
 }

@@ -1,13 +1,13 @@
 // Routes that summarise a meeting, that list its extracts and papers, and that link, unlink and undo.
 
 import * as z from 'zod';
-import { meetingOutline, meetingQuery } from '../../../catalogue/browse/meeting.ts';
-import { choiceList, choicesQuery, paperList, papersQuery } from '../../../catalogue/browse/papers.ts';
-import { meetingSummary } from '../../../catalogue/browse/summary.ts';
-import { editPaperLink } from '../../../operations/tasks/links/papers.ts';
+import { meetingOutline, meetingQuery } from '#catalogue/browse/meeting.ts';
+import { choiceList, choicesQuery, paperList, papersQuery } from '#catalogue/browse/papers.ts';
+import { meetingSummary } from '#catalogue/browse/summary.ts';
+import { editPaperLink } from '#operations/tasks/links.ts';
 import type { App, ServerContext } from '../app.ts';
+import { addTaskRoute } from '../task-route.ts';
 import { addEditRoutes, editState, undoRequest } from './edit-routes.ts';
-import { addTaskRoute } from './query-route.ts';
 
 const body = z.discriminatedUnion('action', [editPaperLink.input, undoRequest]);
 export type PaperEditRequest = z.infer<typeof body>;
@@ -46,7 +46,6 @@ export function addPaperRoutes(app: App, context: ServerContext): void {
     summary: 'The papers that can be linked to a meeting, or the meetings that a paper can be linked to',
     query: choicesQuery,
     response: choiceList,
-    hasPublicView: false,
     task: 'paperChoices',
   });
   addEditRoutes<Exclude<PaperEditRequest, { action: 'undo' }>>(app, context, {

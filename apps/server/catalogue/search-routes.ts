@@ -3,30 +3,30 @@
 import { Readable } from 'node:stream';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import * as z from 'zod';
-import { caseList, casesQuery, caseTimeline } from '../../../catalogue/browse/cases.ts';
-import { comparisonQuery } from '../../../catalogue/browse/comparison.ts';
-import { comparison } from '../../../catalogue/browse/comparison-schema.ts';
-import { searchFacets } from '../../../catalogue/browse/facets.ts';
-import { largestQuery, largestSums } from '../../../catalogue/browse/largest-sums.ts';
-import { itemsQuery } from '../../../catalogue/browse/matching-items.ts';
-import { openMatterPage, openMattersQuery } from '../../../catalogue/browse/open-matters.ts';
-import { typedText } from '../../../catalogue/browse/parameters.ts';
-import { peoplePage, peopleQuery } from '../../../catalogue/browse/people.ts';
-import { personDetails } from '../../../catalogue/browse/person.ts';
-import { recurringSums, recurringSumsQuery } from '../../../catalogue/browse/recurring-sums.ts';
-import { resultPage, resultsQuery } from '../../../catalogue/browse/results.ts';
-import { similarList, similarQuery } from '../../../catalogue/browse/similar.ts';
-import { amountPage, amountSelection, amountsQuery } from '../../../catalogue/browse/spending.ts';
-import { scopeQuery, spendingOptions, spendingYears } from '../../../catalogue/browse/spending-schema.ts';
-import { comparisonRows } from '../../../exports/csv/comparison.ts';
-import { byteOrderMark, type Cell, type CsvLine, csvLineFor } from '../../../exports/csv/csv.ts';
-import type { Archive } from '../../../operations/archive/archive.ts';
+import { caseList, casesQuery, caseTimeline } from '#catalogue/browse/cases.ts';
+import { comparisonQuery } from '#catalogue/browse/comparison.ts';
+import { comparison } from '#catalogue/browse/comparison-schema.ts';
+import { searchFacets } from '#catalogue/browse/facets.ts';
+import { largestQuery, largestSums } from '#catalogue/browse/largest-sums.ts';
+import { itemsQuery } from '#catalogue/browse/matching-items.ts';
+import { openMatterPage, openMattersQuery } from '#catalogue/browse/open-matters.ts';
+import { typedText } from '#catalogue/browse/parameters.ts';
+import { peoplePage, peopleQuery } from '#catalogue/browse/people.ts';
+import { personDetails } from '#catalogue/browse/person.ts';
+import { recurringSums, recurringSumsQuery } from '#catalogue/browse/recurring-sums.ts';
+import { resultPage, resultsQuery } from '#catalogue/browse/results.ts';
+import { similarList, similarQuery } from '#catalogue/browse/similar.ts';
+import { amountPage, amountSelection, amountsQuery } from '#catalogue/browse/spending.ts';
+import { scopeQuery, spendingOptions, spendingYears } from '#catalogue/browse/spending-schema.ts';
+import { comparisonRows } from '#exports/csv/comparison.ts';
+import { byteOrderMark, type Cell, type CsvLine, csvLineFor } from '#exports/csv/csv.ts';
+import type { Archive } from '#operations/archive/archive.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { content, errorResponses } from '../responses.ts';
+import { addTaskRoute } from '../task-route.ts';
 import { topicParameter } from './decision-routes.ts';
 import { asDownload, downloadQuery, localeOf } from './download.ts';
-import { addTaskRoute } from './query-route.ts';
 
 /** These ids contain slashes, which many proxies reject or decode in a path. */
 const byId = z.strictObject({ id: typedText });
@@ -133,7 +133,6 @@ export function addSearchRoutes(app: App, { archive }: ServerContext): void {
     summary: 'List the largest sums that nobody has confirmed',
     query: largestQuery,
     response: largestSums,
-    hasPublicView: false,
     task: 'largestSums',
   });
   addTaskRoute(app, archive, {
@@ -141,7 +140,6 @@ export function addSearchRoutes(app: App, { archive }: ServerContext): void {
     summary: 'List the unconfirmed sums that stand among the same words as one of the largest',
     query: recurringSumsQuery,
     response: recurringSums,
-    hasPublicView: false,
     task: 'recurringSums',
   });
   addDownload(app.withTypeProvider(), archive);

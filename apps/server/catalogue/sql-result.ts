@@ -1,6 +1,6 @@
 // The response to a SQL query. The review app uses its type.
 import * as z from 'zod';
-import { limits } from '../../../catalogue/limits.ts';
+import { limits } from '#catalogue/limits.ts';
 
 export const sqlValue = z.union([z.string(), z.number(), z.null()]);
 

@@ -2,17 +2,17 @@
 import { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
 import * as z from 'zod';
-import { limits } from '../../../catalogue/limits.ts';
-import type { Answer } from '../../../catalogue/query/child.ts';
-import { sqlGuide } from '../../../catalogue/query/guide.ts';
-import { byteOrderMark, type CsvLine, csvLineFor, incompleteMark } from '../../../exports/csv/csv.ts';
-import type { Archive } from '../../../operations/archive/archive.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { limits } from '#catalogue/limits.ts';
+import type { Answer } from '#catalogue/query/child.ts';
+import { sqlGuide } from '#catalogue/query/guide.ts';
+import { byteOrderMark, type CsvLine, csvLineFor, incompleteMark } from '#exports/csv/csv.ts';
+import type { Archive } from '#operations/archive/archive.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { content, errorResponses } from '../responses.ts';
+import { addTaskRoute } from '../task-route.ts';
 import { asDownload, downloadQuery, localeOf } from './download.ts';
-import { addTaskRoute } from './query-route.ts';
 import { type SqlResult, sqlResult, sqlValue } from './sql-result.ts';
 
 /** Each query has a process of its own, which can take a core for its whole time limit. */
@@ -35,7 +35,6 @@ export function addSqlRoutes(app: App, { archive }: ServerContext): void {
     task: 'sqlGuide',
     query: z.strictObject({}),
     response: sqlGuide,
-    hasPublicView: false,
   });
   app.post(
     '/v1/query',

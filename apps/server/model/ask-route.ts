@@ -1,7 +1,7 @@
 // The route that answers a question with the language model. It spends the budget, so it needs the scope `review`.
 import { PassThrough } from 'node:stream';
 import * as z from 'zod';
-import { type AnswerProgress, type CitedAnswer, citedAnswer, question } from '../../../schemas/assist/answer.ts';
+import { type AnswerProgress, type CitedAnswer, citedAnswer, question } from '#schemas/assist/answer.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { problemOf } from '../problems.ts';

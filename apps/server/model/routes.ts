@@ -1,7 +1,7 @@
 // Routes that let a reviewer send a document to the configured language model, and take its answer out again.
 
-import { outgoingText } from '../../../operations/services/model/schemas.ts';
-import { assistResult, configuredModel } from '../../../schemas/assist/model.ts';
+import { outgoingText } from '#operations/services/model/schemas.ts';
+import { assistResult, configuredModel } from '#schemas/assist/model.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { requireRecord } from '../routes/corrections.ts';

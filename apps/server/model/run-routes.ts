@@ -1,15 +1,15 @@
 // Routes that estimate, send, retry, cancel and undo a run of the language model. A server keeps its latest runs.
 
 import * as z from 'zod';
-import { maxListed } from '../../../operations/services/model/runs.ts';
+import { maxListed } from '#operations/services/model/runs.ts';
 import {
   latestRun,
   type RunRequest,
   runDocumentList,
   runRequest,
   runStatus,
-} from '../../../operations/services/model/schemas.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+} from '#operations/services/model/schemas.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';

@@ -1,11 +1,11 @@
 // Routes with which the operator of a local app connects a language model. A server's comes from its configuration.
 
 import type { FastifyReply } from 'fastify';
-import { listModels } from '../../../assist/endpoint/model-list.ts';
-import type { FailedReply } from '../../../assist/endpoint/reply.ts';
-import { checkedUrl, requireModel } from '../../../assist/endpoint/settings.ts';
-import { causeOf } from '../../../operations/services/model/failures.ts';
-import { listRequest, modelNames, modelSetup, setupRequest } from '../../../operations/services/model/schemas.ts';
+import { listModels } from '#assist/endpoint/model-list.ts';
+import type { FailedReply } from '#assist/endpoint/reply.ts';
+import { checkedUrl, requireModel } from '#assist/endpoint/settings.ts';
+import { causeOf } from '#operations/services/model/failures.ts';
+import { listRequest, modelNames, modelSetup, setupRequest } from '#operations/services/model/schemas.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { problemFor, sendProblem } from '../problems.ts';

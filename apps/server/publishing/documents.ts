@@ -2,24 +2,27 @@
 
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { documentsQuery } from '../../../catalogue/browse/documents.ts';
-import { publicationPage } from '../../../operations/tasks/publication/list.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { documentsQuery } from '#catalogue/browse/documents.ts';
+import { publicationPage } from '#operations/tasks/publication/list.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { content, errorResponses } from '../responses.ts';
 import { requireRecord } from '../routes/corrections.ts';
 import { documentPath } from '../schemas.ts';
+import { addTaskRoute } from '../task-route.ts';
 
 const config = { scope: 'read' } as const;
 
 export function addPublicationRoutes(app: App, context: ServerContext): void {
   const { archive, closing } = context;
   const summary = 'List documents with what is withheld from the public, and why';
-  app.get(
-    '/v1/publication',
-    { config, schema: { summary, querystring: documentsQuery, response: { 200: publicationPage, ...errorResponses } } },
-    ({ query }) => archive.run('publicationList', query),
-  );
+  addTaskRoute(app, archive, {
+    url: '/v1/publication',
+    summary,
+    query: documentsQuery,
+    response: publicationPage,
+    task: 'publicationList',
+  });
   const previews = new PQueue({ concurrency: 1 });
   const response = { 200: content('application/pdf', z.string(), 'The PDF.'), ...errorResponses };
   (app.withTypeProvider() as PlainApp).get(

@@ -3,7 +3,7 @@
 import { setTimeout } from 'node:timers/promises';
 import * as z from 'zod';
 import type { App, ServerContext } from '../app.ts';
-import { errorResponses } from '../responses.ts';
+import { addTaskRoute } from '../task-route.ts';
 
 /** Milliseconds that opening a document waits, because a large update of the catalogue can take minutes. */
 const openingWait = 1_000;
@@ -17,9 +17,13 @@ export function addProtection(app: App, { archive }: ServerContext): void {
     const done = archive.run('inheritEarly', { always: true }).then(({ problem }) => problem && warn(), warn);
     await Promise.race([done, setTimeout(openingWait, null, { ref: false })]);
   });
-  const response = { 200: z.strictObject({ repaired: z.int() }), ...errorResponses };
   const summary = 'Take in both sides of sync conflicts, and accept the loss of missing corrections';
-  app.post('/v1/repairs', { config: { scope: 'review' }, schema: { summary, response } }, () =>
-    archive.run('repair', {}),
-  );
+  addTaskRoute(app, archive, {
+    method: 'POST',
+    url: '/v1/repairs',
+    scope: 'review',
+    summary,
+    response: z.strictObject({ repaired: z.int() }),
+    task: 'repair',
+  });
 }

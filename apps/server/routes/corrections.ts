@@ -1,7 +1,7 @@
-import { correctionRequest, correctionState, suggestionList } from '../../../schemas/edits/correction.ts';
-import { maskSuggestionList } from '../../../schemas/edits/masks.ts';
-import { goldRecord } from '../../../schemas/learning/gold.ts';
-import { publicPreview } from '../../../schemas/public-preview.ts';
+import { correctionRequest, correctionState, suggestionList } from '#schemas/edits/correction.ts';
+import { maskSuggestionList } from '#schemas/edits/masks.ts';
+import { goldRecord } from '#schemas/learning/gold.ts';
+import { publicPreview } from '#schemas/public-preview.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';

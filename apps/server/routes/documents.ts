@@ -3,8 +3,8 @@
 import { Readable } from 'node:stream';
 import { create as contentDisposition } from 'content-disposition';
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 import { requestedRange } from '../byte-range.ts';

@@ -3,7 +3,7 @@ import { glob, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { FastifyInstance } from 'fastify';
 import { zipSync } from 'fflate';
-import { packageRoot } from '../../../pipeline/config/installation.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { HttpError } from '../http-errors.ts';
 import { helpPage, helpStyle, indexPage } from './help-page.ts';
 

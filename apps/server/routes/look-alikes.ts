@@ -1,11 +1,12 @@
 // Routes that list the look-alikes of corrections, correct them and undo that. They have no public view.
 
 import * as z from 'zod';
-import { applyLookAlikes } from '../../../operations/tasks/look-alikes/apply.ts';
-import { batchMark, batchResult, lookAlike, offer } from '../../../schemas/edits/look-alikes.ts';
+import { applyLookAlikes } from '#operations/tasks/look-alikes/applying.ts';
+import { batchMark, batchResult, lookAlike, offer } from '#schemas/edits/look-alikes.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
+import { addTaskRoute } from '../task-route.ts';
 
 const { document } = lookAlike.shape;
 const { lookAlikes, declined } = applyLookAlikes.input.shape;
@@ -29,19 +30,15 @@ const batchRequest = z.discriminatedUnion('action', [
 export type BatchRequest = z.infer<typeof batchRequest>;
 
 export function addLookAlikes(app: App, { archive }: ServerContext): void {
-  app.get(
-    '/v1/look-alikes',
-    {
-      config: { scope: 'review' },
-      schema: {
-        summary: 'Other places that one correction fits, or that any earlier correction fits',
-        querystring: offerQuery,
-        response: { 200: offer, ...errorResponses },
-      },
-    },
-    ({ query: { document, number } }) =>
-      archive.run('lookAlikes', { source: document && number ? { document, number } : undefined }),
-  );
+  addTaskRoute(app, archive, {
+    url: '/v1/look-alikes',
+    scope: 'review',
+    summary: 'Other places that one correction fits, or that any earlier correction fits',
+    query: offerQuery,
+    response: offer,
+    input: ({ document, number }) => ({ source: document && number ? { document, number } : undefined }),
+    task: 'lookAlikes',
+  });
   app.post(
     '/v1/look-alikes',
     {

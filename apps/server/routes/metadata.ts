@@ -1,9 +1,9 @@
 // The routes that supply metadata for stored documents.
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { UploadMetadata } from '../../../pipeline/intake/upload-metadata.ts';
-import { supplied } from '../../../schemas/edits/supplied.ts';
-import { errorCode } from '../../../schemas/failure.ts';
+import { UploadMetadata } from '#pipeline/jobs/intake/upload-metadata.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { supplied } from '#schemas/edits/supplied.ts';
+import { errorCode } from '#schemas/failure.ts';
 import type { App, ServerContext } from '../app.ts';
 import { entriesOf, givenValues, metadataParts, valuesFrom } from '../metadata-values.ts';
 import { partsOf, readMetadataPart } from '../multipart.ts';

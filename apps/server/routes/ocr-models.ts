@@ -1,10 +1,10 @@
 // Routes that say whether the paddle OCR engine has its models, and download them to the server's machine.
 import * as z from 'zod';
-import { hasUsableModels } from '../../../pipeline/config/ocr-models/engine-choice.ts';
-import { hasPaddleModels, modelsFolder } from '../../../pipeline/config/ocr-models/installed.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { checkPaddleModels } from '../../../pipeline/workers/self-test.ts';
-import { downloadBytes, downloadModels } from '../../../sources/ocr-models.ts';
+import { checkPaddleModels } from '#pipeline/jobs/workers/self-test.ts';
+import { hasUsableModels } from '#pipeline/system/config/ocr-models/engine-choice.ts';
+import { hasPaddleModels, modelsFolder } from '#pipeline/system/config/ocr-models/installed.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { downloadBytes, downloadModels } from '#sources/ocr-models.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 

@@ -1,6 +1,6 @@
 // Questions of those who run the server: is it alive, can it work, what does it do.
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { App, PlainApp, ServerContext } from '../app.ts';
 import type { Metrics } from '../metrics.ts';
 import { content, errorResponses } from '../responses.ts';

@@ -1,7 +1,7 @@
 // Routes for a document's text layer, and for the other meetings of its file.
 
 import * as z from 'zod';
-import { fileMeetings, pageIndex, pageWords } from '../../../schemas/text-layer.ts';
+import { fileMeetings, pageIndex, pageWords } from '#schemas/text-layer.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';

@@ -1,13 +1,14 @@
 // Routes that count the poorly read pages, and read them again with the OCR models in the background.
 
 import * as z from 'zod';
-import { reread } from '../../../operations/tasks/documents/reread.ts';
-import { requirePaddleModels } from '../../../pipeline/config/ocr-models/installed.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
+import { reread } from '#operations/tasks/documents/pages.ts';
+import { requirePaddleModels } from '#pipeline/system/config/ocr-models/installed.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
+import { addTaskRoute } from '../task-route.ts';
 
 const poorPages = z.strictObject({
   poorPages: z.int(),
@@ -56,11 +57,13 @@ export function addPoorPages(app: App, context: ServerContext): void {
   };
 
   app.addHook('onClose', () => running);
-  app.get(
-    '/v1/poor-pages',
-    { config, schema: { summary: 'Count the poorly read pages', response: { 200: poorPages, ...errorResponses } } },
-    () => archive.run('poorPages', {}),
-  );
+  addTaskRoute(app, archive, {
+    url: '/v1/poor-pages',
+    scope: 'review',
+    summary: 'Count the poorly read pages',
+    response: poorPages,
+    task: 'poorPages',
+  });
   const url = '/v1/poor-pages/rereading';
   app.get(url, { config, schema: { summary: 'The progress of reading them again', response } }, async () => status);
   app.post(

@@ -1,6 +1,7 @@
 // Routes for uploads that go straight to the S3 server through a presigned URL.
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { ImportBucket } from '../../../pipeline/intake/import-bucket.ts';
+
+import type { ImportBucket } from '#pipeline/jobs/intake/import-bucket.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { App, ServerContext } from '../app.ts';
 import type { UploadSlots } from '../backpressure.ts';
 import { acceptObject } from '../file-results.ts';

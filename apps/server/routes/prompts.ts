@@ -1,12 +1,13 @@
 // Routes that list the privacy prompts that recur, and answer one for the whole archive. They have no public view.
 
 import * as z from 'zod';
-import { prompts } from '../../../operations/tasks/prompts/list.ts';
-import { batchMark, batchResult } from '../../../schemas/edits/look-alikes.ts';
-import { chosenPlace, promptId, promptList, promptPlace } from '../../../schemas/edits/prompts.ts';
+import { prompts } from '#operations/tasks/prompts/list.ts';
+import { batchMark, batchResult } from '#schemas/edits/look-alikes.ts';
+import { chosenPlace, promptId, promptList, promptPlace } from '#schemas/edits/prompts.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { errorResponses } from '../responses.ts';
+import { addTaskRoute } from '../task-route.ts';
 
 const promptRequest = z.discriminatedUnion('action', [
   z.strictObject({ action: z.enum(['dismiss', 'restore']), id: promptId }),
@@ -20,30 +21,22 @@ export type PromptRequest = z.infer<typeof promptRequest>;
 
 export function addPrompts(app: App, { archive }: ServerContext): void {
   const config = { scope: 'review' } as const;
-  app.get(
-    '/v1/privacy-prompts',
-    {
-      config,
-      schema: {
-        summary: 'Telephone numbers, e-mail addresses and closures that recur in the archive',
-        querystring: prompts.input,
-        response: { 200: promptList, ...errorResponses },
-      },
-    },
-    ({ query }) => archive.run('prompts', query),
-  );
-  app.get(
-    '/v1/privacy-prompts/:id',
-    {
-      config,
-      schema: {
-        summary: 'The places of a recurring prompt',
-        params: z.object({ id: promptId }),
-        response: { 200: z.strictObject({ places: z.array(promptPlace) }), ...errorResponses },
-      },
-    },
-    ({ params }) => archive.run('promptPlaces', params),
-  );
+  addTaskRoute(app, archive, {
+    url: '/v1/privacy-prompts',
+    scope: 'review',
+    summary: 'Telephone numbers, e-mail addresses and closures that recur in the archive',
+    query: prompts.input,
+    response: promptList,
+    task: 'prompts',
+  });
+  addTaskRoute(app, archive, {
+    url: '/v1/privacy-prompts/:id',
+    scope: 'review',
+    summary: 'The places of a recurring prompt',
+    params: z.object({ id: promptId }),
+    response: z.strictObject({ places: z.array(promptPlace) }),
+    task: 'promptPlaces',
+  });
   app.post(
     '/v1/privacy-prompts',
     {

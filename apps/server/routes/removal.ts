@@ -1,7 +1,7 @@
 // The route that erases a document.
 
 import * as z from 'zod';
-import { removalPlan } from '../../../operations/remove/plan.ts';
+import { removalPlan } from '#operations/remove/plan.ts';
 import type { App, ServerContext } from '../app.ts';
 import { HttpError } from '../http-errors.ts';
 import { errorResponses } from '../responses.ts';

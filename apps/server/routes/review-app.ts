@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import fastifyStatic from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
-import { reviewAppFolder } from '../../../pipeline/config/installation.ts';
+import { reviewAppFolder } from '#pipeline/system/config/installation.ts';
 import { HttpError } from '../http-errors.ts';
 import { addHelp } from './help.ts';
 

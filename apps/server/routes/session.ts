@@ -1,6 +1,6 @@
 // Signs a browser in and out.
 import * as z from 'zod';
-import type { Sessions } from '../../../operations/services/sessions.ts';
+import type { Sessions } from '#operations/services/sessions.ts';
 import { type AccessKey, findKey, secretIn } from '../access-keys.ts';
 import type { App, ServerContext } from '../app.ts';
 import { requireSameOrigin, sessionCookieName } from '../auth/browser.ts';

@@ -1,9 +1,11 @@
 // Routes for the remembered sources and outputs, and for updates. They name paths and addresses, so all need `admin`.
+
 import * as z from 'zod';
-import { publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
-import { sourceMeeting, sourcePreview, updateStatus } from '../../../schemas/updates.ts';
+import { publicationAnswer } from '#schemas/edits/publication-answer.ts';
+import { sourceMeeting, sourcePreview, updateStatus } from '#schemas/updates.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
+import { addTaskRoute } from '../task-route.ts';
 
 const config = { scope: 'admin' } as const;
 const params = z.object({ id: z.string().regex(/^[0-9a-f]{8}$/) });
@@ -70,17 +72,13 @@ export function addSourceRoutes(app: App, { archive, services: { updates }, clos
       return { ...(await updates.status()), warnings };
     },
   );
-  app.get(
-    '/v1/source-meetings',
-    {
-      config,
-      schema: {
-        summary: 'The latest meeting of each source',
-        response: { ...response, 200: z.object({ meetings: z.array(sourceMeeting) }) },
-      },
-    },
-    () => archive.run('sourceMeetings', {}),
-  );
+  addTaskRoute(app, archive, {
+    url: '/v1/source-meetings',
+    scope: 'admin',
+    summary: 'The latest meeting of each source',
+    response: z.object({ meetings: z.array(sourceMeeting) }),
+    task: 'sourceMeetings',
+  });
   app.delete(
     '/v1/sources/:id',
     { config, schema: { summary: 'Forget a source or an output; its documents stay', params, response } },

@@ -2,12 +2,12 @@
 
 import type { FastifyRequest } from 'fastify';
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { isAbsoluteAnywhere, pathSegments } from '../../../pipeline/formats/source.ts';
-import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
-import { labelOf } from '../../../pipeline/intake/upload.ts';
-import type { UploadBatch, UploadedFile } from '../../../pipeline/intake/upload-batch.ts';
-import { oneLine } from '../../cli/terminal.ts';
+import { oneLine } from '#apps/cli/terminal.ts';
+import { answerIn } from '#pipeline/jobs/intake/publication-answer.ts';
+import { labelOf } from '#pipeline/jobs/intake/upload.ts';
+import type { UploadBatch, UploadedFile } from '#pipeline/jobs/intake/upload-batch.ts';
+import { isAbsoluteAnywhere, pathSegments } from '#pipeline/readers/formats/source.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { App, ServerContext } from '../app.ts';
 import { isPublicRequest, requireScope } from '../auth/hook.ts';
 import type { UploadSlots } from '../backpressure.ts';

@@ -1,6 +1,6 @@
 // Routes for the review queue, and for learning, applying and rolling back a profile.
 import * as z from 'zod';
-import { learningJob, reviewQueue } from '../../../schemas/learning/teaching.ts';
+import { learningJob, reviewQueue } from '#schemas/learning/teaching.ts';
 import type { App, ServerContext } from '../app.ts';
 import { errorResponses } from '../responses.ts';
 import { documentPath } from '../schemas.ts';

@@ -1,8 +1,8 @@
 // Replaces the committed answers of an archive: `node bench/benchmark/answers/add.ts NAME STORE`.
 // STORE has the archive's keyed files, and a model has read them all.
 import { Argument, Command } from 'commander';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { runCommand } from '../../../training/options.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { runCommand } from '#training/options.ts';
 import { archiveNames, keyedNames, writeLines } from '../archives.ts';
 import { savedAnswersIn } from './save.ts';
 

@@ -1,12 +1,12 @@
 // Reads the meetings of a store for the code that saves or replays a model's answers.
-import { currentRecord } from '../../../assist/reading/assist.ts';
-import { outlineNow } from '../../../assist/reading/reading-now.ts';
-import type { Segmented } from '../../../extractors/outline/model.ts';
-import { readMeeting } from '../../../pipeline/meeting-pages.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { currentRecords } from '../../../pipeline/store/records/repository.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { currentRecord } from '#assist/reading/assist.ts';
+import { outlineNow } from '#assist/reading/reading-now.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { readMeeting } from '#pipeline/public/meeting-pages.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { currentRecords } from '#pipeline/store/records/repository.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export interface ReadMeeting {
   readonly file: string;

@@ -2,10 +2,10 @@
 //
 //   "12|Ada Finch"   ⇄   { "quotes": [[[[1, 96.4, 210], [1, 141.9, 210]]]] }
 import * as z from 'zod';
-import type { Layout } from '../../../extractors/layout/model.ts';
-import type { Span } from '../../../extractors/text/span.ts';
-import { type ModelAnswer, modelAnswer } from '../../../schemas/assist/model.ts';
-import { offsetAt } from '../../../training/data/placed-labels.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { type ModelAnswer, modelAnswer } from '#schemas/assist/model.ts';
+import { offsetAt } from '#training/data/placed-labels.ts';
 import { pointAt } from '../positions.ts';
 
 const point = z.tuple([z.int(), z.number(), z.number()]);

@@ -1,13 +1,13 @@
 // Gives the committed answers to the product as the results of a batch, so that they pass through the same code as real ones.
 import fs from 'node:fs';
-import { modelDefaults, type RequestSettings } from '../../../assist/endpoint/settings.ts';
-import { disclosureOf } from '../../../assist/reading/disclosure.ts';
-import { requestFor } from '../../../assist/reading/request.ts';
-import { promptBlocks } from '../../../extractors/annotators/model/blocks.ts';
-import { chunksOf } from '../../../extractors/annotators/model/chunks.ts';
-import type { ModelAnswer } from '../../../schemas/assist/model.ts';
-import type { Build } from '../../compare/builds.ts';
-import { copyOf, runMinutebook, updateCatalogue } from '../../compare/readings.ts';
+import { modelDefaults, type RequestSettings } from '#assist/endpoint/settings.ts';
+import { disclosureOf } from '#assist/reading/disclosure.ts';
+import { requestFor } from '#assist/reading/request.ts';
+import type { Build } from '#bench/compare/builds.ts';
+import { copyOf, runMinutebook, updateCatalogue } from '#bench/compare/readings.ts';
+import { promptBlocks } from '#extractors/annotators/model/blocks.ts';
+import { chunksOf } from '#extractors/annotators/model/chunks.ts';
+import type { ModelAnswer } from '#schemas/assist/model.ts';
 import { keyedNames, readLines } from '../archives.ts';
 import { importListed, type Measured, type MeasureOptions, scored } from '../measure.ts';
 import { meetingsIn } from './meetings.ts';

@@ -1,7 +1,7 @@
 // Takes the answers out of a store, as positions without text.
 import * as z from 'zod';
-import { attemptsIn } from '../../../extractors/annotators/model/apply.ts';
-import { placeBlocks } from '../../../extractors/annotators/model/pointers.ts';
+import { attemptsIn } from '#extractors/annotators/model/apply.ts';
+import { placeBlocks } from '#extractors/annotators/model/pointers.ts';
 import { meetingsIn } from './meetings.ts';
 import { placedAnswer } from './placed.ts';
 

@@ -1,10 +1,10 @@
 // Lets the user's own model read the keyed meetings, once they have agreed to the cost.
 import fs from 'node:fs';
 import path from 'node:path';
-import type { Usage } from '../../../assist/endpoint/budget.ts';
-import type { AssistReport } from '../../../assist/runs/report.ts';
-import type { Build } from '../../compare/builds.ts';
-import { copyOf, runMinutebook, updateCatalogue } from '../../compare/readings.ts';
+import type { Usage } from '#assist/endpoint/budget.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
+import type { Build } from '#bench/compare/builds.ts';
+import { copyOf, runMinutebook, updateCatalogue } from '#bench/compare/readings.ts';
 import { type Imported, type Measured, scored } from '../measure.ts';
 
 export interface Trial {

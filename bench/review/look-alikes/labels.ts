@@ -1,11 +1,11 @@
 // The model-labelled facts of three meetings of each archive, and the corrections that make a record agree with them.
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
-import { sharedLength } from '../../../extractors/annotations/spans.ts';
-import type { Span } from '../../../extractors/text/span.ts';
-import { type AmountKind, isDoubtful, type Outcome } from '../../../schemas/decision.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { Attendance, MinutesRecord } from '../../../schemas/record.ts';
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { type AmountKind, isDoubtful, type Outcome } from '#schemas/decision.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { Attendance, MinutesRecord } from '#schemas/record.ts';
 
 /** An offset, a length and a digest of the text there, by which it is found again if the offsets move. */
 type Position = readonly [number, number, string];

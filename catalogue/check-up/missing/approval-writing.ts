@@ -1,9 +1,9 @@
 // Stores the dates of the earlier minutes that each meeting approves, so that no question has to scan all items.
 import type { DatabaseSync } from 'node:sqlite';
-import { daysBetween } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { wordList } from '#catalogue/word-lists.ts';
+import { daysBetween } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
 import { rowsOf } from '../rows.ts';
 import { approvedDates, maxDays, namesOther, wordsIn } from './approvals.ts';
 

@@ -3,13 +3,14 @@
 //   Resolved that the [minutes of the regular Council meeting of April 12, 2021] be approved.
 //
 // The phrase in brackets may have only words that name no other body and no other kind of gathering.
-import type { CatalogueWords } from '../../../extractors/languages/word-lists/catalogue-words.ts';
-import { findDates, isoDate, type PrintedDate } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { calendarFor, weekdaysFor } from '../../links/dates/calendars.ts';
-import { memoised } from '../../memoised.ts';
-import { stopWordsOf } from '../../search/stems.ts';
-import { wordList } from '../../word-lists.ts';
+
+import { calendarFor, weekdaysFor } from '#catalogue/links/dates/calendars.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { stopWordsOf } from '#catalogue/search/stems.ts';
+import { wordList } from '#catalogue/word-lists.ts';
+import type { CatalogueWords } from '#extractors/languages/word-lists/catalogue-words.ts';
+import { findDates, isoDate, type PrintedDate } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
 
 interface Reader {
   readonly language: string;

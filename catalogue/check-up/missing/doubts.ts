@@ -1,10 +1,10 @@
 // Finds the meetings that the archive lacks: a later one approves their minutes, or skips their number.
 // In doubt, a meeting is not missing.
 import type { DatabaseSync } from 'node:sqlite';
-import { daysBetween, weekdayOf } from '../../../extractors/text/dates.ts';
-import { covers, type NamedDate, readFileName } from '../../links/dates/file-names.ts';
-import { rules } from '../../links/rules.ts';
-import { isMeeting } from '../../tables/views.ts';
+import { covers, type NamedDate, readFileName } from '#catalogue/links/dates/file-names.ts';
+import { rules } from '#catalogue/links/rules.ts';
+import { isMeeting } from '#catalogue/tables/views.ts';
+import { daysBetween, weekdayOf } from '#extractors/text/dates.ts';
 import { type Document, documentOf, rowsOf } from '../rows.ts';
 import type { Finding } from '../schema.ts';
 import { maxDays } from './approvals.ts';

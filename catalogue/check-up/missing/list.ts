@@ -1,15 +1,15 @@
 // Lists the missing meetings of a period, to be shown beside its counts.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { MissingMeeting } from '../../../schemas/missing-meeting.ts';
-import { oncePerGeneration, type ReadCatalogue } from '../../database.ts';
-import type { Entry } from '../../decisions/entries.ts';
-import { testsOf } from '../../decisions/filters.ts';
-import type { DecisionFilters } from '../../decisions/options.ts';
-import { organizationField } from '../../organizations.ts';
-import { portable } from '../../portable.ts';
+import { oncePerGeneration, type ReadCatalogue } from '#catalogue/database.ts';
+import type { Entry } from '#catalogue/decisions/entries.ts';
+import { testsOf } from '#catalogue/decisions/filters.ts';
+import type { DecisionFilters } from '#catalogue/decisions/options.ts';
+import { organizationField } from '#catalogue/organizations.ts';
+import { portable } from '#catalogue/portable.ts';
+import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { MissingMeeting } from '#schemas/missing-meeting.ts';
 import { dismissalTest } from '../doubt-ids.ts';
 import type { Finding } from '../schema.ts';
 import { missingDoubts } from './doubts.ts';

@@ -1,8 +1,9 @@
 // Finds the meetings that a body's own numbering shows to be missing.
 //
 //   1, 2, 3, 6, 7 → 4, 5        8/2023, 9/2023, 2/2024, 3/2024 → 1/2024
-import { daysBetween } from '../../../extractors/text/dates.ts';
-import { rules } from '../../links/rules.ts';
+
+import { rules } from '#catalogue/links/rules.ts';
+import { daysBetween } from '#extractors/text/dates.ts';
 
 export interface Numbered {
   readonly date: string;

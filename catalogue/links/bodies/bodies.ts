@@ -1,5 +1,5 @@
 // Groups the meetings of one organization into bodies.
-import { memoised } from '../../memoised.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups, type Naming, type Reasons } from './clusters.ts';

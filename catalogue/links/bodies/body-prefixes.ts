@@ -2,7 +2,7 @@
 //
 //   Meeting of the Town Council, held in the Corn Hall, Elm Park
 //   … a letter was addressed to Elm Park Town Council …
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { organizationKey } from './name-similarity.ts';
 
 /** Up to three capitalised words, at the end of the text that is searched. */

@@ -1,5 +1,5 @@
 // Finds how a document's text writes the names that its heading prints in capitals.
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { byFrequency } from '../frequency.ts';
 
 export const isInCapitals = (name: string): boolean => /\p{Lu}{2}/u.test(name) && !/[^\P{Ll}ß]/u.test(name);

@@ -1,6 +1,7 @@
 // Compares the members and templates of two meetings.
-import { fingerprintSimilarity } from '../../../extractors/annotators/profile/template/fingerprint.ts';
-import { memoised } from '../../memoised.ts';
+
+import { memoised } from '#catalogue/memoised.ts';
+import { fingerprintSimilarity } from '#extractors/annotators/profile/template/fingerprint.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { inOrder } from './clusters.ts';

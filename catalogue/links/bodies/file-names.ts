@@ -1,6 +1,6 @@
 // Reduces file names to what the files of one series have in common.
-import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { wordList } from '#catalogue/word-lists.ts';
 import { nameWords } from '../names.ts';
 import type { Signature } from '../signature.ts';
 import { namesBody } from './name-similarity.ts';

@@ -1,5 +1,5 @@
 // Files the meetings of a folder under the body whose series it is, whatever that body was called at the time.
-import { stemOf } from '../../search/stems.ts';
+import { stemOf } from '#catalogue/search/stems.ts';
 import { slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';

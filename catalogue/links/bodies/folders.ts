@@ -1,7 +1,7 @@
 // Reads the arrangement of a delivery: the folder that each meeting is filed in, and the body whose series that is.
 //
 //   Library Board/2019/March/…      2019/Library Board/…      Library Board/2019-03-05 Budget hearing/…   → library-board
-import { memoised } from '../../memoised.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import { readFileName } from '../dates/file-names.ts';
 import { slug } from '../names.ts';
 import { rules } from '../rules.ts';

@@ -2,7 +2,7 @@
 //
 //   city-of-elm-100-e-main/board → city-of-elm/board        aldorf/ortsrates → aldorf/ortsrat
 import type { DatabaseSync } from 'node:sqlite';
-import { genitiveEndings } from '../../../languages/compiled/catalogue.ts';
+import { genitiveEndings } from '#languages/compiled/catalogue.ts';
 import { byFrequency } from '../frequency.ts';
 import { slug } from '../names.ts';
 import { textOrNull } from '../values.ts';

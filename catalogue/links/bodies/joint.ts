@@ -2,8 +2,8 @@
 //
 //   Special Joint Town Council, Parks and Harbour Board (PHB) and Housing Authority Meeting
 //                 ^^^^^^^^^^^^  ^^^^^^^^^^^^^^^^^^^^^^^           ^^^^^^^^^^^^^^^^^
-import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { wordList } from '#catalogue/word-lists.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { inOrder } from './clusters.ts';

@@ -2,9 +2,9 @@
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
 import { isDeepStrictEqual } from 'node:util';
-import { insertInto } from '../../inserts.ts';
-import { meetingBodies } from '../../tables/meetings.ts';
-import { isHeld } from '../../tables/views.ts';
+import { insertInto } from '#catalogue/inserts.ts';
+import { meetingBodies } from '#catalogue/tables/meetings.ts';
+import { isHeld } from '#catalogue/tables/views.ts';
 import { readSignatures, type Signature } from '../signature.ts';
 import type { Recall } from './resolution.ts';
 

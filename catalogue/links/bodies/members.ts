@@ -1,6 +1,7 @@
 // Compares lists of members, whether they are printed in full, by initials, by surname or by first name.
-import { mayBeMisread } from '../../../extractors/text/misreadings.ts';
-import { memoised } from '../../memoised.ts';
+
+import { memoised } from '#catalogue/memoised.ts';
+import { mayBeMisread } from '#extractors/text/misreadings.ts';
 import { nameForm } from '../name-forms.ts';
 import { rules } from '../rules.ts';
 

@@ -1,7 +1,7 @@
 // Gives the meetings whose organization or body OCR has misread the spelling that the archive prints more often.
 //
 //   Harbour Beard, Harb0ur Board, HarbourBoard → Harbour Board
-import { mayBeMisread } from '../../../extractors/text/misreadings.ts';
+import { mayBeMisread } from '#extractors/text/misreadings.ts';
 import { nameWords } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';

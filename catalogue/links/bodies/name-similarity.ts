@@ -1,9 +1,9 @@
 // Normalises and compares the names of organizations and bodies.
 
-import { withinOneEdit } from '../../../extractors/text/similarity.ts';
-import { memoised } from '../../memoised.ts';
-import { stemOf } from '../../search/stems.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { stemOf } from '#catalogue/search/stems.ts';
+import { wordList } from '#catalogue/word-lists.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
 import { nameWords } from '../names.ts';
 import { rules } from '../rules.ts';
 

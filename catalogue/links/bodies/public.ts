@@ -3,8 +3,8 @@
 
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import type { Checked, Filing } from '../../../pipeline/public/protected-store.ts';
-import { rowsOf } from '../../check-up/rows.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import type { Checked, Filing } from '#pipeline/public/protected-store.ts';
 import { mostFrequent } from '../frequency.ts';
 import { nameWords, slug } from '../names.ts';
 import { paperOwners } from '../papers/owners.ts';

@@ -2,7 +2,7 @@
 //
 //   Planning Committee   x . x . x        Board           x x . x x        Office   x x x . . .
 //   Planning Meeting     . x . x .        Budget Hearing  . . x . .        Board    . . . x x x
-import { stemOf } from '../../search/stems.ts';
+import { stemOf } from '#catalogue/search/stems.ts';
 import { mostFrequent } from '../frequency.ts';
 import { nameWords } from '../names.ts';
 import { rules } from '../rules.ts';

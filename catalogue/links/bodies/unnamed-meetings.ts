@@ -1,5 +1,5 @@
 // Finds the body of the meetings that name none, and of those whose name no other meeting of the organization prints.
-import { daysBetween } from '../../../extractors/text/dates.ts';
+import { daysBetween } from '#extractors/text/dates.ts';
 import { slug } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';

@@ -1,7 +1,7 @@
 // Finds the spellings of one body's name within a volume, where old minutes list no members to compare.
 //
 //   Klitby Sogneraad      Sogneraadet      Sogneraaadet
-import { stemOf } from '../../search/stems.ts';
+import { stemOf } from '#catalogue/search/stems.ts';
 import type { Signature } from '../signature.ts';
 import { evidenceOf, sampleOf } from './evidence.ts';
 import { compareBodies } from './name-similarity.ts';

@@ -1,8 +1,8 @@
 // Writes the bodies that changed, and links their meetings.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { replaceRows } from '../../inserts.ts';
-import { type BodyRow, bodies as bodiesTable, type MeetingBodyRow, meetingBodies } from '../../tables/meetings.ts';
-import { isHeld } from '../../tables/views.ts';
+import { replaceRows } from '#catalogue/inserts.ts';
+import { type BodyRow, bodies as bodiesTable, type MeetingBodyRow, meetingBodies } from '#catalogue/tables/meetings.ts';
+import { isHeld } from '#catalogue/tables/views.ts';
 import { byFrequency } from '../frequency.ts';
 import type { Signature } from '../signature.ts';
 import { jointReason } from './joint.ts';

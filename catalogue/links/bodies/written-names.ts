@@ -1,8 +1,8 @@
 // Shows a name that is printed in capitals as people write it.
 //
 //   THE ELM PARISH COUNCIL → Elm Parish Council        ELM PARK HOA → Elm Park HOA
-import { stopWordsOf } from '../../search/stems.ts';
-import { wordList } from '../../word-lists.ts';
+import { stopWordsOf } from '#catalogue/search/stems.ts';
+import { wordList } from '#catalogue/word-lists.ts';
 import { byFrequency } from '../frequency.ts';
 import type { Signature } from '../signature.ts';
 import { isInCapitals, patternOf, words } from './capitals.ts';

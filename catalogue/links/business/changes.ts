@@ -1,6 +1,6 @@
 // Brings the index of items up to date with the meetings that were noted, and says which items have changed.
 import type { DatabaseSync } from 'node:sqlite';
-import { memoised } from '../../memoised.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import { writeCurrencies } from '../currencies.ts';
 import type { ItemEdit } from '../edits/matters.ts';
 import { titleIndex } from '../title-index.ts';

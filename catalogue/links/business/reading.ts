@@ -1,6 +1,6 @@
 // Reads the items of a document from the catalogue's tables, as they are indexed.
 import type { DatabaseSync } from 'node:sqlite';
-import { adopted, ineffective, sqlList } from '../../outcomes.ts';
+import { adopted, ineffective, sqlList } from '#catalogue/outcomes.ts';
 import { type ItemEdit, separatedItems } from '../edits/matters.ts';
 import { isInMeeting } from '../people/group.ts';
 import { wideKeysOf } from '../repeats.ts';

@@ -1,7 +1,7 @@
 // Finds the bodies that an item passes its matter to, and those that hold a joint meeting.
 import type { DatabaseSync } from 'node:sqlite';
-import { memoised } from '../../memoised.ts';
-import { pending, sqlList } from '../../outcomes.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { pending, sqlList } from '#catalogue/outcomes.ts';
 import { bodyKey } from '../item-references.ts';
 import { textOrNull } from '../values.ts';
 import type { Route } from './items.ts';

@@ -1,7 +1,7 @@
 // Counts the sums that a change reaches. Each is compared again with its candidates, whose own findings are taken as
 // stored. Wherever a finding then changes, the sums that have one of its ends as a candidate follow.
 import type { DatabaseSync } from 'node:sqlite';
-import { contractDays } from '../../../extractors/assemble/same/compare.ts';
+import { contractDays } from '#extractors/assemble/same/compare.ts';
 import { countSums } from '../amount-writing.ts';
 import { titleMatch } from '../titles.ts';
 import { type ItemIndex, itemsOf } from './item-index.ts';

@@ -1,7 +1,8 @@
 // The names of months and weekdays, from Intl, because the word lists of extraction are slow to load.
-import { type Calendar, calendarOf } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { memoised } from '../../memoised.ts';
+
+import { memoised } from '#catalogue/memoised.ts';
+import { type Calendar, calendarOf } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
 
 const supported = (language: string): string =>
   /^[a-z]{2}$/u.test(language) && Intl.DateTimeFormat.supportedLocalesOf(language).length > 0 ? language : 'en';

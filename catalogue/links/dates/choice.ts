@@ -1,5 +1,5 @@
 // Chooses the date of a meeting whose record has none, or one that its file's name or its series contradicts.
-import { daysBetween, isoDate, lastPlainYear, nearestWithDay } from '../../../extractors/text/dates.ts';
+import { daysBetween, isoDate, lastPlainYear, nearestWithDay } from '#extractors/text/dates.ts';
 import { type Doubt, fitsWeekday, isDayOf, isOtherYear, type PrintedDay } from './evidence.ts';
 import { covers, type NamedDate } from './file-names.ts';
 import type { Member, Series } from './series.ts';

@@ -1,14 +1,14 @@
 // Stores what each document says about its date, for those whose date is missing, incomplete or contradicted.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { findDates, isoDate, weekdayOf } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import type { Span } from '../../../extractors/text/span.ts';
-import { isConfirmed } from '../../../schemas/confirmation.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { dateSourceOf } from '../../rows/meeting-rows.ts';
-import { placeOf } from '../../rows/places.ts';
-import type { PassageRow } from '../../tables/items.ts';
+import { dateSourceOf } from '#catalogue/rows/meeting-rows.ts';
+import { placeOf } from '#catalogue/rows/places.ts';
+import type { PassageRow } from '#catalogue/tables/items.ts';
+import { findDates, isoDate, weekdayOf } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { calendarFor, weekdaysFor } from './calendars.ts';
 import { covers, type NamedDate, readFileName } from './file-names.ts';
 

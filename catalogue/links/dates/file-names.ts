@@ -1,9 +1,9 @@
 // Reads the date in a file's name, and the pattern that the name shares with the other files of its series.
 //
 //   20240613-minutes.pdf   ·   Protokoll 13.06.2024.pdf   ·   board-june-2024.docx   ·   240600_bestyrelse.pdf
-import { fullYear, isoDate } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { withoutDiacritics } from '../../../extractors/text/normalisation.ts';
+import { fullYear, isoDate } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { withoutDiacritics } from '#extractors/text/normalisation.ts';
 import { calendarFor } from './calendars.ts';
 
 /** A day, a month or a year. `order` names the parts as they are written, such as `dmy`. */

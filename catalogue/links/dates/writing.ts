@@ -1,6 +1,6 @@
 // Writes the dates that follow from file names and series. They are found before the bodies, which rest on them.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
-import { entriesOfMeetings } from '../../search/definitions.ts';
+import { entriesOfMeetings } from '#catalogue/search/definitions.ts';
 import { textOrNull } from '../values.ts';
 import { chooseDate, warningOf } from './choice.ts';
 import type { Doubt } from './evidence.ts';

@@ -1,7 +1,8 @@
 // Replays users' edits on the automatically resolved bodies.
-import type { Checked } from '../../../pipeline/public/protected-store.ts';
-import { typedIn } from '../../protection/typed-text.ts';
-import { givenByUser } from '../../tables/meetings.ts';
+
+import { typedIn } from '#catalogue/protection/typed-text.ts';
+import { givenByUser } from '#catalogue/tables/meetings.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
 import type { Reasons } from '../bodies/clusters.ts';
 import { hasOrganization } from '../bodies/organization-names.ts';
 import { publicResolution } from '../bodies/public.ts';

@@ -1,6 +1,6 @@
 // Refers to an item in a way that survives a new reading of its document, and finds it again.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { numberOrNull } from '../values.ts';
 import { digestOf, documentAnchor, type ItemReference, type MatterEdit } from './repository.ts';
 

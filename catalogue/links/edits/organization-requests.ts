@@ -1,8 +1,8 @@
 // Turns a user's word on an organization, or on the body of a series, into a durable edit.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import { memoised } from '../../memoised.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { areVariants, bodyName, compareOrganizations, isKindOfMeeting } from '../bodies/name-similarity.ts';
 import { hasOrganization } from '../bodies/organization-names.ts';
 import { haveOtherMembers, type Series, seriesOf as summaryOf } from '../bodies/series.ts';

@@ -1,5 +1,5 @@
 // Replays a user's answer to "Whose minutes are these?", which is also the default for later deliveries.
-import { givenByUser } from '../../tables/meetings.ts';
+import { givenByUser } from '#catalogue/tables/meetings.ts';
 import { isAssembly, isKindOfMeeting, organizationKey } from '../bodies/name-similarity.ts';
 import { type Body, type Resolution, unnamedBody } from '../bodies/resolution.ts';
 import { writtenName } from '../bodies/written-names.ts';

@@ -1,8 +1,8 @@
 // Turns a request to link or unlink a paper into a durable edit, and finds what such an edit refers to.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import type { PaperLinkRow } from '../../tables/papers.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import type { PaperLinkRow } from '#catalogue/tables/papers.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { slug } from '../names.ts';
 import { paperKinds } from '../papers/documents.ts';
 import { itemOf, referenceToItem } from './items.ts';

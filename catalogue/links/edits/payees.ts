@@ -1,8 +1,8 @@
 // Turns a request to merge payees into an edit, and gives the amounts of merged payees one id.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { payeeNamed } from '../../browse/payees.ts';
-import { rowsOf } from '../../check-up/rows.ts';
+import { payeeNamed } from '#catalogue/browse/payees.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { digestOf, type LinkEdit, type PayeeEdit } from './repository.ts';
 
 /** Takes ids or names. Throws `bad_args` unless they are several payees. */

@@ -1,9 +1,9 @@
 // Proposes whose minutes an archive holds: each organization with its bodies and its currency.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { rowsOf } from '../../check-up/rows.ts';
-import { givenByUser } from '../../tables/meetings.ts';
-import { isMeeting } from '../../tables/views.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { givenByUser } from '#catalogue/tables/meetings.ts';
+import { isMeeting } from '#catalogue/tables/views.ts';
 import { isAssembly } from '../bodies/name-similarity.ts';
 import { byFrequency, mostFrequent } from '../frequency.ts';
 import { slug } from '../names.ts';

@@ -1,12 +1,12 @@
 // The append-only sequence of users' edits of organizations, bodies, people, offices, matters, papers and payees.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { parseStored } from '../../../pipeline/store/objects/json.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { limits } from '../../limits.ts';
-import { memoised } from '../../memoised.ts';
-import { readAhead } from '../../read-ahead.ts';
+import { limits } from '#catalogue/limits.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { readAhead } from '#catalogue/read-ahead.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { slug } from '../names.ts';
 
 const digits = 16;

@@ -1,7 +1,7 @@
 // Checks a user's request against the catalogue and turns it into a durable edit.
 import type { DatabaseSync } from 'node:sqlite';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { documentsNamed, onlyMatch } from '../../lookup.ts';
+import { documentsNamed, onlyMatch } from '#catalogue/lookup.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { slug } from '../names.ts';
 import { spellingOf } from './filing.ts';
 import { digestOf, documentAnchor, type NameEdit, type Reference } from './repository.ts';

@@ -1,7 +1,7 @@
 // Checks a user's word on an office, or on a name that is no person, and turns it into a durable edit.
 import type { DatabaseSync } from 'node:sqlite';
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { nameWords, slug } from '../names.ts';
 import { keyOfOffice } from '../people/office-keys.ts';
 import { digestOf, type RosterEdit } from './repository.ts';

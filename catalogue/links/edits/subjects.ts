@@ -1,13 +1,13 @@
 // Lists the bodies and people that can be edited, and finds the one that a user names.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { currentBodyId, currentPersonId } from '../../current-ids.ts';
-import { hasWords } from '../../filter.ts';
-import { onlyMatch } from '../../lookup.ts';
-import { organizationTest } from '../../organizations.ts';
-import { bodiesNamed } from '../../search/filters.ts';
-import { givenBodyName } from '../../tables/meeting-bodies.ts';
-import { givenByUser } from '../../tables/meetings.ts';
+import { currentBodyId, currentPersonId } from '#catalogue/current-ids.ts';
+import { hasWords } from '#catalogue/filter.ts';
+import { onlyMatch } from '#catalogue/lookup.ts';
+import { organizationTest } from '#catalogue/organizations.ts';
+import { bodiesNamed } from '#catalogue/search/filters.ts';
+import { givenBodyName } from '#catalogue/tables/meeting-bodies.ts';
+import { givenByUser } from '#catalogue/tables/meetings.ts';
 import { slug } from '../names.ts';
 import { mentionTables, proposers } from '../people/reading.ts';
 import { textOrNull } from '../values.ts';

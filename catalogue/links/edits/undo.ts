@@ -1,6 +1,7 @@
 // Finds and reverts the latest edit of a subject. Each subject has its own history.
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { appendEdit, type LinkEdit, readEdits } from './repository.ts';
 
 type Subject = LinkEdit['subject'];

@@ -1,6 +1,6 @@
 // Reads what the linking of papers compares: the documents with their names and titles, and the listed attachments.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../check-up/rows.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { type Name, numberKey, readName } from './names.ts';
 
 export interface Document {

@@ -1,9 +1,9 @@
 // Stores the opening lines of each document, which may be its title, and what it withholds of its items and attachments.
 import { hash } from 'node:crypto';
 import type { DatabaseSync } from 'node:sqlite';
-import { closuresOf } from '../../../extractors/privacy/closures/closures.ts';
-import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
-import type { Attachment, MinutesRecord } from '../../../schemas/record.ts';
+import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import type { Attachment, MinutesRecord } from '#schemas/record.ts';
 
 /** `digest` covers all that `links/papers` and `protection` read of the record. It comes first, because each update reads it. */
 export const paperEvidenceDefinition = `CREATE TABLE link_openings (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE,

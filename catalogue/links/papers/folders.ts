@@ -1,6 +1,6 @@
 // Tells by its folder and its text whether a paper belongs with some minutes.
-import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { wordList } from '#catalogue/word-lists.ts';
 import { readFileName } from '../dates/file-names.ts';
 import { type Document, fileNameOf, folderOf } from './documents.ts';
 import { keyWords, stemsOf } from './names.ts';

@@ -1,10 +1,10 @@
 // Links each paper to the attachments that list it, or else to its item or its meeting.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { isPaperKind } from '../../../schemas/papers.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import { memoised } from '../../memoised.ts';
-import type { PaperLinkRow } from '../../tables/papers.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import type { PaperLinkRow } from '#catalogue/tables/papers.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { paperTargets } from '../edits/papers.ts';
 import type { PaperEdit } from '../edits/repository.ts';
 import { linkAttachments } from './attachments.ts';

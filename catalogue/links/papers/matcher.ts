@@ -1,7 +1,7 @@
 // Compares an entry in a list of attachments with the names of a document. A link needs one of the stronger matches.
 // A weaker one is enough to withhold the file of a closed attachment, because a person can release it.
-import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { wordList } from '#catalogue/word-lists.ts';
 import type { Listing } from './documents.ts';
 import { datesDiffer, differ, isDistinctive, keyWords, type Name, notesDiffer, readName, stemsOf } from './names.ts';
 

@@ -1,10 +1,10 @@
 // Finds the meeting that a paper belongs to, by its date and its folder.
 
-import { findDates, isoDate } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { isPaperKind } from '../../../schemas/papers.ts';
-import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { wordList } from '#catalogue/word-lists.ts';
+import { findDates, isoDate } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { calendarFor } from '../dates/calendars.ts';
 import { covers, type NamedDate, readFileName } from '../dates/file-names.ts';
 import { type Document, fileNameOf, folderOf, namedItem, ownId } from './documents.ts';

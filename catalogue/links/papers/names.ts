@@ -1,9 +1,10 @@
 // Reads the name of a file, the title of a paper or an entry in a list of attachments, so that they can be compared.
 //
 //   2024-03-12_Item3_AppendixB_RoofSurvey.pdf   →   item 3, attachment b, "roof survey"
-import { normaliseText } from '../../../extractors/text/normalisation.ts';
-import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
+
+import { memoised } from '#catalogue/memoised.ts';
+import { wordList } from '#catalogue/word-lists.ts';
+import { normaliseText } from '#extractors/text/normalisation.ts';
 import { type NamedDate, readFileName } from '../dates/file-names.ts';
 
 export interface Name {

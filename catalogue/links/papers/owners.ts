@@ -1,8 +1,8 @@
 // Finds the organization of each paper that is not filed under one by itself. A budget seldom prints whose it is.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../check-up/rows.ts';
-import { isHeld } from '../../tables/views.ts';
-import { arrivalOf } from '../../versions/tables.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { isHeld } from '#catalogue/tables/views.ts';
+import { arrivalOf } from '#catalogue/versions/tables.ts';
 import { folderOf } from './documents.ts';
 
 type Placed = Record<'id' | 'scope' | 'run' | 'path', string>;

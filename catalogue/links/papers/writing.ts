@@ -1,11 +1,11 @@
 // Writes the links of papers. Public output takes them from the full catalogue, which knows file names and folders.
 import type { DatabaseSync } from 'node:sqlite';
-import type { Checked, PaperLink } from '../../../pipeline/public/protected-store.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import { replaceRows } from '../../inserts.ts';
-import { paperLinks } from '../../tables/papers.ts';
-import { statusRank } from '../../versions/reading.ts';
-import { preference } from '../../versions/writing.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { replaceRows } from '#catalogue/inserts.ts';
+import { paperLinks } from '#catalogue/tables/papers.ts';
+import { statusRank } from '#catalogue/versions/reading.ts';
+import { preference } from '#catalogue/versions/writing.ts';
+import type { Checked, PaperLink } from '#pipeline/public/protected-store.ts';
 import type { LinkEdit } from '../edits/repository.ts';
 import { paperKinds } from './documents.ts';
 import { type Link, linkedByUser, linkPapers } from './linking.ts';

@@ -1,5 +1,5 @@
 // The meetings within which people are linked: those of one body, or one meeting if its body is unknown.
-import type { PersonRow } from '../../tables/meetings.ts';
+import type { PersonRow } from '#catalogue/tables/meetings.ts';
 
 export type Group = Pick<PersonRow, 'body_id' | 'only_meeting'>;
 

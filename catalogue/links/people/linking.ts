@@ -1,5 +1,5 @@
 // Links the names in the minutes of one body to people. An entry that fits several people stays unlinked.
-import { memoised } from '../../memoised.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import { byFrequency } from '../frequency.ts';
 import { abbreviates, fullness, type NameForm, nameForm } from '../name-forms.ts';
 import { nameWords, slug } from '../names.ts';

@@ -1,6 +1,6 @@
 // Matches the names in votes, dissent and elections to the attendance of their meeting.
 
-import { withinOneEdit } from '../../../extractors/text/similarity.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
 import { digestOf, type LinkEdit } from '../edits/repository.ts';
 import {
   fullness,

@@ -1,7 +1,7 @@
 // Links the names that OCR has misread to the one person of the body who fits them.
 //
 //   Mre Ao Te Lindblooh → Anna T. Lindbloch
-import { mayBeMisreadName } from '../../../extractors/text/misread-names.ts';
+import { mayBeMisreadName } from '#extractors/text/misread-names.ts';
 import { wordsOf } from '../name-forms.ts';
 import { rules } from '../rules.ts';
 import { add, type Draft, type Entry, entriesOf, formsOf } from './drafts.ts';

@@ -1,6 +1,6 @@
 // Decides which office an election or an attendance entry shows, whatever name it prints.
-import { memoised } from '../../memoised.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { wordList } from '#catalogue/word-lists.ts';
 import { hasBodyNoun, isAssembly, isBoard } from '../bodies/name-similarity.ts';
 import { nameWords, slug } from '../names.ts';
 import { officesThatDoNotPreside, presides } from './rival-offices.ts';

@@ -1,10 +1,10 @@
 // Writes the terms of office, from the elections and attendance lists of each body.
 import type { DatabaseSync } from 'node:sqlite';
-import { replaceRows } from '../../inserts.ts';
-import { memoised } from '../../memoised.ts';
-import { ineffective, sqlList } from '../../outcomes.ts';
-import { flag } from '../../rows/places.ts';
-import { type OfficeTermRow, officeTerms as officeTable } from '../../tables/terms.ts';
+import { replaceRows } from '#catalogue/inserts.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { ineffective, sqlList } from '#catalogue/outcomes.ts';
+import { flag } from '#catalogue/rows/places.ts';
+import { type OfficeTermRow, officeTerms as officeTable } from '#catalogue/tables/terms.ts';
 import { isAssembly, isBoard } from '../bodies/name-similarity.ts';
 import { type Appearance, editOffices } from '../edits/offices.ts';
 import type { LinkEdit } from '../edits/repository.ts';

@@ -1,5 +1,5 @@
 // The periods in which a name appears in the minutes of a body.
-import { memoised } from '../../memoised.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import { rules } from '../rules.ts';
 import { dayOrNull } from '../values.ts';
 

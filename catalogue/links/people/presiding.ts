@@ -1,12 +1,12 @@
 // Stores what the text of a meeting says about its chair, because an attendee's role may come from a title alone.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { confirmerOf } from '../../../schemas/confirmation.ts';
-import type { Attendance, MinutesRecord } from '../../../schemas/record.ts';
-import { memoised } from '../../memoised.ts';
-import { idsOf } from '../../rows/ids.ts';
-import type { DocumentRows } from '../../rows/record-rows.ts';
-import { wordList } from '../../word-lists.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { idsOf } from '#catalogue/rows/ids.ts';
+import type { DocumentRows } from '#catalogue/rows/record-rows.ts';
+import { wordList } from '#catalogue/word-lists.ts';
+import { confirmerOf } from '#schemas/confirmation.ts';
+import type { Attendance, MinutesRecord } from '#schemas/record.ts';
 import { nameWords } from '../names.ts';
 import { isLeadingTitle, openingItems } from './office-keys.ts';
 

@@ -1,8 +1,8 @@
 // Reads the names that the meetings of a body print: in attendance lists, and in votes, dissent and elections.
 import type { DatabaseSync } from 'node:sqlite';
-import { printedInitials } from '../../../extractors/parse/people/person-finder.ts';
-import { maskedName } from '../../../schemas/redacted-text.ts';
-import { memoised } from '../../memoised.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { printedInitials } from '#extractors/parse/people/person-finder.ts';
+import { maskedName } from '#schemas/redacted-text.ts';
 import { jointReason } from '../bodies/joint.ts';
 import { textOrNull } from '../values.ts';
 import type { Entry } from './drafts.ts';

@@ -1,5 +1,5 @@
 // Decides who among the people of a body are its members, and in which terms.
-import { memoised } from '../../memoised.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import type { Person } from '../edits/people.ts';
 import { fullness, nameForm } from '../name-forms.ts';
 import { rules } from '../rules.ts';

@@ -1,5 +1,5 @@
 // Divides an attendance entry in which a missing comma has joined two members: "Ann Holm Bo Ek", "Holm Ek".
-import { memoised } from '../../memoised.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import { digestOf, type LinkEdit } from '../edits/repository.ts';
 import { fullness, nameForm, wordsOf } from '../name-forms.ts';
 import { rules } from '../rules.ts';

@@ -1,13 +1,13 @@
 // Writes the roster of one body, and the attendance that its lists do not show.
 import type { DatabaseSync } from 'node:sqlite';
-import { replaceRows } from '../../inserts.ts';
-import { memoised } from '../../memoised.ts';
+import { replaceRows } from '#catalogue/inserts.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import {
   type ImpliedAttendanceRow,
   impliedAttendance,
   type RosterRow,
   roster as rosterTable,
-} from '../../tables/terms.ts';
+} from '#catalogue/tables/terms.ts';
 import type { Entry } from './drafts.ts';
 import { type Group, keyOf, peopleOf } from './group.ts';
 import type { Roster } from './roster.ts';

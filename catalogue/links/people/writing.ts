@@ -1,8 +1,8 @@
 // Writes the people of a body, and links attendance, votes, dissent and elections to them.
 import type { DatabaseSync } from 'node:sqlite';
-import { lowConfidence } from '../../../extractors/confidence/low-confidence.ts';
-import { replaceRows } from '../../inserts.ts';
-import { type PersonRow, people as peopleTable } from '../../tables/meetings.ts';
+import { replaceRows } from '#catalogue/inserts.ts';
+import { type PersonRow, people as peopleTable } from '#catalogue/tables/meetings.ts';
+import { lowConfidence } from '#extractors/confidence/low-confidence.ts';
 import { formerBodyIds } from '../bodies/former-ids.ts';
 import { editPeople, type Person, printedName, removalTest } from '../edits/people.ts';
 import type { LinkEdit } from '../edits/repository.ts';

@@ -1,15 +1,15 @@
 // Closes the entries of an agenda that may announce closed business. An agenda may give an item another title and another
 // number, so if its minutes withhold anything, only the entries that they show to be public stay so.
 import type { DatabaseSync } from 'node:sqlite';
-import { closuresOf } from '../../../extractors/privacy/closures/closures.ts';
-import { type Reason, withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
-import { sliceOf } from '../../../extractors/text/span.ts';
-import { entryKey } from '../../../pipeline/edits/added-corrections.ts';
-import type { Item } from '../../../schemas/record.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import { paperKinds } from '../../links/papers/documents.ts';
-import { specificStems } from '../../links/papers/matcher.ts';
-import { keyWords, readName, stemsOf } from '../../links/papers/names.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { paperKinds } from '#catalogue/links/papers/documents.ts';
+import { specificStems } from '#catalogue/links/papers/matcher.ts';
+import { keyWords, readName, stemsOf } from '#catalogue/links/papers/names.ts';
+import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import { type Reason, withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import { entryKey } from '#pipeline/stages/edits/added-corrections.ts';
+import type { Item } from '#schemas/record.ts';
 import { closedSince } from '../closures.ts';
 import { keyOf, type Meeting, type Protection } from '../meeting.ts';
 import { spanOf } from '../relation.ts';

@@ -1,15 +1,22 @@
 // Indexes the documents that closed business may refer to, by the words of their names and titles.
 
 import type { DatabaseSync } from 'node:sqlite';
-import { isPaperKind } from '../../../schemas/papers.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import { readFileName } from '../../links/dates/file-names.ts';
-import { type Document, fileNameOf, namedItem, ownId, readDocuments, titlesOf } from '../../links/papers/documents.ts';
-import { foldersApart } from '../../links/papers/folders.ts';
-import { longNumbersIn, type PaperNames, specificStems } from '../../links/papers/matcher.ts';
-import { placesIn } from '../../links/papers/meetings.ts';
-import { type Name, readName } from '../../links/papers/names.ts';
-import { memoised } from '../../memoised.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { readFileName } from '#catalogue/links/dates/file-names.ts';
+import {
+  type Document,
+  fileNameOf,
+  namedItem,
+  ownId,
+  readDocuments,
+  titlesOf,
+} from '#catalogue/links/papers/documents.ts';
+import { foldersApart } from '#catalogue/links/papers/folders.ts';
+import { longNumbersIn, type PaperNames, specificStems } from '#catalogue/links/papers/matcher.ts';
+import { placesIn } from '#catalogue/links/papers/meetings.ts';
+import { type Name, readName } from '#catalogue/links/papers/names.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 
 /** Its titles are without its letterhead. An agenda has none, because its first lines are the titles of items. */
 export interface Candidate extends PaperNames {

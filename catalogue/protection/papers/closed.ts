@@ -1,8 +1,8 @@
 // Finds the files that minutes list as a closed attachment, or under a closed item.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../check-up/rows.ts';
-import { type Document, ownId, readListings } from '../../links/papers/documents.ts';
-import { numberKey, readName } from '../../links/papers/names.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { type Document, ownId, readListings } from '#catalogue/links/papers/documents.ts';
+import { numberKey, readName } from '#catalogue/links/papers/names.ts';
 import { readCandidates } from './candidates.ts';
 import { filesInText, filesOfItem, filesOfListing, type Search } from './matching.ts';
 import { closedItems, isClosed, readOpenBusiness } from './open.ts';

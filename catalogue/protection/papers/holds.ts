@@ -1,8 +1,8 @@
 // The correction that withholds a file for the closed listings that it may be.
 
-import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
-import { attachmentKey, isAttachmentHold, isEntryClosure } from '../../../pipeline/edits/added-corrections.ts';
-import { slug } from '../../links/names.ts';
+import { slug } from '#catalogue/links/names.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { attachmentKey, isAttachmentHold, isEntryClosure } from '#pipeline/stages/edits/added-corrections.ts';
 import { markedAsPersonal } from '../already-public.ts';
 import { closedSince } from '../closures.ts';
 import { keyOf, type Meeting, type Protection } from '../meeting.ts';

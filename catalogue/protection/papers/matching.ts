@@ -1,7 +1,7 @@
 // Decides which documents a closed attachment, or the text of a closed item, may refer to. The nearer a document lies to
 // the meeting, the weaker a match is enough.
-import { isPaperKind } from '../../../schemas/papers.ts';
-import type { Document, Listing } from '../../links/papers/documents.ts';
+
+import type { Document, Listing } from '#catalogue/links/papers/documents.ts';
 import {
   haveSameNumber,
   type Listed,
@@ -12,8 +12,9 @@ import {
   minShare,
   specificStems,
   yearIn,
-} from '../../links/papers/matcher.ts';
-import { differ, haveSameDate, keyWords, type Name, numbersIn, readName } from '../../links/papers/names.ts';
+} from '#catalogue/links/papers/matcher.ts';
+import { differ, haveSameDate, keyWords, type Name, numbersIn, readName } from '#catalogue/links/papers/names.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { type Candidate, type Candidates, isOfOtherYear, isSeries } from './candidates.ts';
 import type { OpenBusiness } from './open.ts';
 

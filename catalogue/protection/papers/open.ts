@@ -1,11 +1,11 @@
 // Finds what public business shows about a file: that it is the file of an open attachment or item, and not of a closed one.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../check-up/rows.ts';
-import { numberReason } from '../../links/papers/attachments.ts';
-import { type Document, fileNameOf, ownId, paperKinds, readListings } from '../../links/papers/documents.ts';
-import { specificStems } from '../../links/papers/matcher.ts';
-import { isDistinctive, numberKey, readName } from '../../links/papers/names.ts';
-import { memoised } from '../../memoised.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { numberReason } from '#catalogue/links/papers/attachments.ts';
+import { type Document, fileNameOf, ownId, paperKinds, readListings } from '#catalogue/links/papers/documents.ts';
+import { specificStems } from '#catalogue/links/papers/matcher.ts';
+import { isDistinctive, numberKey, readName } from '#catalogue/links/papers/names.ts';
+import { memoised } from '#catalogue/memoised.ts';
 import type { Candidate, Candidates } from './candidates.ts';
 
 export const closedItems = `SELECT value FROM link_openings, json_each(withheld_items) WHERE withheld_items <> '[]'

@@ -1,9 +1,9 @@
 // Finds the documents that may be the unredacted original of a PDF or a scan. Their texts are compared later.
 import type { DatabaseSync } from 'node:sqlite';
-import { hasExtension } from '../../../pipeline/formats/file-kind.ts';
-import { rowsOf } from '../../check-up/rows.ts';
-import { type Document, fileNameOf, folderOf, ownId, readDocuments } from '../../links/papers/documents.ts';
-import { keyWords, readName } from '../../links/papers/names.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { type Document, fileNameOf, folderOf, ownId, readDocuments } from '#catalogue/links/papers/documents.ts';
+import { keyWords, readName } from '#catalogue/links/papers/names.ts';
+import { hasExtension } from '#pipeline/readers/formats/file-kind.ts';
 
 /** A key that more documents share says nothing about any two of them. */
 const maxGroup = 12;

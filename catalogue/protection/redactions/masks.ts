@@ -1,13 +1,13 @@
 // Masks the words of an original at the places where its PDF blacks something out, or leaves it out.
-import { hull } from '../../../extractors/annotations/spans.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { type NameWord, nameWordsIn } from '../../../extractors/privacy/masks/spellings.ts';
-import { type Span, sliceOf } from '../../../extractors/text/span.ts';
-import { redactionKey } from '../../../pipeline/edits/added-corrections.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { align } from '../../../pipeline/formats/sandboxed/revision/alignment.ts';
-import { readMeeting } from '../../../pipeline/meeting-pages.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { type NameWord, nameWordsIn } from '#extractors/privacy/masks/spellings.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { readMeeting } from '#pipeline/public/meeting-pages.ts';
+import { align } from '#pipeline/readers/formats/sandboxed/revision/alignment.ts';
+import { redactionKey } from '#pipeline/stages/edits/added-corrections.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isMasked, keyOf, type Meeting, type Protection } from '../meeting.ts';
 import { type Blackout, blackoutsIn } from './places.ts';
 import { type Relation, relationOf } from './relation.ts';

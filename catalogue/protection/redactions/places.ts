@@ -1,7 +1,7 @@
 // Finds where the pages of a PDF black out words, as offsets in its text. The words themselves are often removed.
-import { displayedBox, pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
-import type { Layout, PlacedWord } from '../../../extractors/layout/model.ts';
-import type { Box, PageModel } from '../../../schemas/pages.ts';
+import { displayedBox, pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import type { Layout, PlacedWord } from '#extractors/layout/model.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 
 export interface Blackout {
   readonly offset: number;

@@ -1,7 +1,8 @@
 // Decides how much it means that a PDF lacks some words of a document that may be its original.
-import { hasExtension, importedExtension } from '../../../pipeline/formats/file-kind.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { isNamedDraft, readName } from '../../links/papers/names.ts';
+
+import { isNamedDraft, readName } from '#catalogue/links/papers/names.ts';
+import { hasExtension, importedExtension } from '#pipeline/readers/formats/file-kind.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Meeting } from '../meeting.ts';
 
 /** The share of a copy's distinct words that its Word file has. The rest are labels such as "Redacted", and edits. */

@@ -1,19 +1,20 @@
 // Gives a meeting the corrections and the approval of its earlier versions.
-import { textKey } from '../../../extractors/annotations/quotes.ts';
-import { isMeetingField } from '../../../extractors/annotators/corrections/locate.ts';
-import { isCarried, type LoggedCorrection } from '../../../extractors/annotators/corrections/log.ts';
-import { startOfFile } from '../../../extractors/meetings/position.ts';
-import { seenInOtherFile, seenPages } from '../../../extractors/privacy/publication/seen-words.ts';
-import { carriedKey } from '../../../pipeline/edits/added-corrections.ts';
-import type { LaidOutRecord } from '../../../pipeline/edits/targets.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { readCorrections, withLayout } from '../../../pipeline/review/corrections/state.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { Anchor } from '../../../schemas/edits/anchor.ts';
-import type { Change } from '../../../schemas/edits/correction.ts';
-import type { LostCorrection } from '../../../schemas/versions.ts';
-import { memoised } from '../../memoised.ts';
-import { keyOf, type Meeting, type Protection, readProtected } from '../../protection/meeting.ts';
+
+import { memoised } from '#catalogue/memoised.ts';
+import { keyOf, type Meeting, type Protection, readProtected } from '#catalogue/protection/meeting.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { isMeetingField } from '#extractors/annotators/corrections/locate.ts';
+import { isCarried, type LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
+import { startOfFile } from '#extractors/meetings/position.ts';
+import { seenInOtherFile, seenPages } from '#extractors/privacy/publication/seen-words.ts';
+import { readCorrections, withLayout } from '#pipeline/jobs/review/corrections/state.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { carriedKey } from '#pipeline/stages/edits/added-corrections.ts';
+import type { LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
+import type { Change } from '#schemas/edits/correction.ts';
+import type { LostCorrection } from '#schemas/versions.ts';
 import { movedAnchor } from './places.ts';
 
 /** A correction of an earlier version. Its key stays the same through all later ones. */

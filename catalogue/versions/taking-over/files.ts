@@ -1,20 +1,21 @@
 // Gives the successor what belongs to the files of its earlier versions: metadata, a restriction, and a withdrawal.
-import { textKey } from '../../../extractors/annotations/quotes.ts';
-import { metadataIn, suppliedBy } from '../../../extractors/annotators/metadata/state.ts';
-import { sliceOf } from '../../../extractors/text/span.ts';
-import { automaticAuthor } from '../../../pipeline/edits/added-corrections.ts';
-import { restrictionOf } from '../../../pipeline/edits/metadata/combination.ts';
-import { nextInput } from '../../../pipeline/edits/metadata/supply.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import type { CheckedDocument } from '../../../pipeline/public/protected-store.ts';
-import { answerHistory, changeAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
-import { noteEdit } from '../../../pipeline/store/edits/recent.ts';
-import { appendInput, readInputs } from '../../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { inputsOfVersion } from '../../../pipeline/store/records/versions.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import type { Supplied } from '../../../schemas/edits/supplied.ts';
-import { type Meeting, type Protection, readProtected } from '../../protection/meeting.ts';
+
+import { type Meeting, type Protection, readProtected } from '#catalogue/protection/meeting.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { metadataIn, suppliedBy } from '#extractors/annotators/metadata/state.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import type { CheckedDocument } from '#pipeline/public/protected-store.ts';
+import { automaticAuthor } from '#pipeline/stages/edits/added-corrections.ts';
+import { restrictionOf } from '#pipeline/stages/edits/metadata/combination.ts';
+import { nextInput } from '#pipeline/stages/edits/metadata/supply.ts';
+import { answerHistory, changeAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import { noteEdit } from '#pipeline/store/edits/recent.ts';
+import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { Supplied } from '#schemas/edits/supplied.ts';
 import { approvalsIn } from './corrections.ts';
 
 /** An earlier version that was in the archive first, or may be one. */

@@ -1,9 +1,9 @@
 // Finds the words of a correction again in a later version of its meeting.
-import { anchorOf, resolveAnchor } from '../../../extractors/annotations/anchor.ts';
-import { type Token, tokensOf, withPunctuation } from '../../../extractors/annotations/quotes.ts';
-import { hull, spansIn } from '../../../extractors/annotations/spans.ts';
-import type { Layout } from '../../../extractors/layout/model.ts';
-import type { Anchor } from '../../../schemas/edits/anchor.ts';
+import { anchorOf, resolveAnchor } from '#extractors/annotations/anchor.ts';
+import { type Token, tokensOf, withPunctuation } from '#extractors/annotations/quotes.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
 
 /** Words on each side that tell one "Carried" from another. */
 const contextWords = 25;

@@ -1,5 +1,5 @@
 // Says what each page of a site is about, so that it can be found again under another address.
-import { slug } from '../../../catalogue/links/names.ts';
+import { slug } from '#catalogue/links/names.ts';
 import type { Body, Meeting } from '../documents/archive.ts';
 import type { Matter } from '../pages/matter.ts';
 import type { Site } from '../pages/site.ts';

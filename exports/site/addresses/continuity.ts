@@ -1,10 +1,10 @@
 // Gives a build the names and addresses of the builds before it. See docs/publishing.md#lasting-addresses.
 
 import type { DatabaseSync } from 'node:sqlite';
-import type { Filter } from '../../../catalogue/filter.ts';
-import { isOfBodies } from '../../../catalogue/links/edits/reach.ts';
-import type { LinkEdit } from '../../../catalogue/links/edits/repository.ts';
-import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
+import type { Filter } from '#catalogue/filter.ts';
+import { isOfBodies } from '#catalogue/links/edits/reach.ts';
+import type { LinkEdit } from '#catalogue/links/edits/repository.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { type Archive, type Meeting, readArchive } from '../documents/archive.ts';
 import { withOwnersOfPapers } from '../documents/organizations.ts';
 import type { Site } from '../pages/site.ts';

@@ -1,9 +1,9 @@
 // Decides whether a name that a site has shown may stay on it, in a heading or in the path of a forwarding page.
-import { statesKind } from '../../../catalogue/links/bodies/name-similarity.ts';
-import { slug } from '../../../catalogue/links/names.ts';
-import { memoised } from '../../../catalogue/memoised.ts';
-import { maskTestFor } from '../../../catalogue/protection/masked-quotes.ts';
-import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
+import { statesKind } from '#catalogue/links/bodies/name-similarity.ts';
+import { slug } from '#catalogue/links/names.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { maskTestFor } from '#catalogue/protection/masked-quotes.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Archive, Meeting } from '../documents/archive.ts';
 
 /** Of the meetings that a name stood for, so many are searched for it. */

@@ -1,6 +1,6 @@
 // Remembers the id of each feed, and when each document became public, so that neither changes with a later build.
-import { mostFrequent } from '../../../catalogue/links/frequency.ts';
-import type { Checked } from '../../../pipeline/public/protected-store.ts';
+import { mostFrequent } from '#catalogue/links/frequency.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
 import type { Archive, Meeting } from '../documents/archive.ts';
 import { paths, shortId } from '../paths.ts';
 import { keyOf, urnOf } from '../version.ts';

@@ -1,5 +1,5 @@
 // Leads the addresses that a site has had to where their content is now. One whose content is withdrawn leads nowhere.
-import { mostFrequent } from '../../../catalogue/links/frequency.ts';
+import { mostFrequent } from '#catalogue/links/frequency.ts';
 import { hasPage, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { html } from '../pages/html.ts';

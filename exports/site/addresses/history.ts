@@ -2,9 +2,9 @@
 // builds has no lasting folder.
 import { gunzipSync, gzipSync } from 'node:zlib';
 import * as z from 'zod';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { isReadOnly } from '../../../pipeline/system-errors.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { isReadOnly } from '#pipeline/system/system-errors.ts';
 
 const address = z.object({
   /** What the page was about: the short id of a document, with `#` and a part of it for a member or a matter. */

@@ -1,9 +1,9 @@
 // Keeps the names that a site has shown, when the linking prefers others only because meetings have come or gone.
-import { rowsOf } from '../../../catalogue/check-up/rows.ts';
-import { isInCapitals } from '../../../catalogue/links/bodies/capitals.ts';
-import { unnamedBody } from '../../../catalogue/links/bodies/resolution.ts';
-import { slug } from '../../../catalogue/links/names.ts';
-import { givenByUser } from '../../../catalogue/tables/meetings.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { isInCapitals } from '#catalogue/links/bodies/capitals.ts';
+import { unnamedBody } from '#catalogue/links/bodies/resolution.ts';
+import { slug } from '#catalogue/links/names.ts';
+import { givenByUser } from '#catalogue/tables/meetings.ts';
 import { type Archive, capitalised, type KeptNames, type Meeting } from '../documents/archive.ts';
 import { shortId } from '../paths.ts';
 import { keyOf } from '../version.ts';

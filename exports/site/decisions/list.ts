@@ -1,6 +1,6 @@
 // The business that a meeting decided, as the home page, the feeds and the page of decisions show it.
-import { rowsOf } from '../../../catalogue/check-up/rows.ts';
-import type { Outcome } from '../../../schemas/record.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import type { Outcome } from '#schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import { withPlainBullets } from '../pages/bullets.ts';
 import { type Html, html } from '../pages/html.ts';

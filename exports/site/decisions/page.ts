@@ -1,6 +1,6 @@
 // The page of decisions. `assets/decisions.js` filters them, and loads only the years that it shows. Their files are
 // scripts, because a page that is opened from a folder may not fetch.
-import { filtersFinding } from '../../../catalogue/outcomes.ts';
+import { filtersFinding } from '#catalogue/outcomes.ts';
 import { bodyFilters, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { type Html, html, joined } from '../pages/html.ts';

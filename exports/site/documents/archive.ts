@@ -2,10 +2,10 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { inflateRawSync } from 'node:zlib';
-import { textOrNull } from '../../../catalogue/links/values.ts';
-import { exactExtract } from '../../../catalogue/versions/extracts.ts';
-import { isPaperKind } from '../../../schemas/papers.ts';
-import type { ApprovalStatus, DocumentKind } from '../../../schemas/record.ts';
+import { textOrNull } from '#catalogue/links/values.ts';
+import { exactExtract } from '#catalogue/versions/extracts.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { ApprovalStatus, DocumentKind } from '#schemas/record.ts';
 import { bodyKey, organizationKey, undated } from '../paths.ts';
 import { keyOf } from '../version.ts';
 import type { Content } from './selection.ts';

@@ -2,10 +2,10 @@
 import { globSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { openForWriting, versionOf } from '../../../catalogue/database.ts';
-import { catalogueFileOf, catalogueFileOrTemporary } from '../../../catalogue/location.ts';
-import { addIndices, defineTables } from '../../../catalogue/table-creation.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { openForWriting, versionOf } from '#catalogue/database.ts';
+import { catalogueFileOf, catalogueFileOrTemporary } from '#catalogue/location.ts';
+import { addIndices, defineTables } from '#catalogue/table-creation.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { digestOf, siteVersion } from '../version.ts';
 import { dateDefinitions } from './dates.ts';
 

@@ -1,8 +1,8 @@
 // Repairs the dates of a site as the catalogue does, but only from the public views of the documents that may be published.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../../catalogue/check-up/rows.ts';
-import { chooseDate } from '../../../catalogue/links/dates/choice.ts';
-import { type Member, seriesOf } from '../../../catalogue/links/dates/series.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { chooseDate } from '#catalogue/links/dates/choice.ts';
+import { type Member, seriesOf } from '#catalogue/links/dates/series.ts';
 import type { Verdict } from './selection.ts';
 
 /** `repaired` is the date that the document was last judged and written with. */

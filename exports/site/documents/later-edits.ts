@@ -1,8 +1,8 @@
 // Notices what a person hides while a site is being built, so that such a site is never written.
-import { correctionLog } from '../../../extractors/annotators/corrections/log.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { readAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
-import { readInputs } from '../../../pipeline/store/edits/repository.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { readAnswers } from '#pipeline/store/edits/publication-answers.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { listFiles, type Run, type StoredFile } from './sources.ts';
 
 export class HiddenMeanwhile extends MinutebookError {

@@ -1,7 +1,7 @@
 // Tells which documents belong to an organization, as the full catalogue has filed them.
 
-import { scopesFitting } from '../../../catalogue/filter.ts';
-import type { Checked } from '../../../pipeline/public/protected-store.ts';
+import { scopesFitting } from '#catalogue/filter.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
 import { type Archive, isOfMeeting } from './archive.ts';
 import type { Membership } from './selection.ts';
 

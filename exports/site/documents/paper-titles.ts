@@ -1,6 +1,6 @@
 // Finds the title of a paper in its public view: its own heading, or else its file name.
-import { fold } from '../../../extractors/text/folding.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { shortTitle } from '../statements.ts';
 
 type PublicText = { readonly record: MinutesRecord } & Readonly<

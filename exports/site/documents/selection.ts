@@ -1,19 +1,19 @@
 // Decides whether a document is published, and takes its public view.
 
-import { type DateEvidence, dateEvidenceOf, masksDate } from '../../../catalogue/links/dates/evidence.ts';
-import { passageRows } from '../../../catalogue/rows/passage-rows.ts';
-import { type PublicDocument, publicDocumentOf } from '../../../pipeline/public/document.ts';
-import { garbledPages } from '../../../pipeline/public/garbled.ts';
-import type { Omission } from '../../../pipeline/public/left-out.ts';
-import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
-import { publicMatches } from '../../../pipeline/public/undecided.ts';
-import { readPublicView } from '../../../pipeline/public/view.ts';
-import { type RecordRef, readRecord } from '../../../pipeline/store/records/repository.ts';
-import { orCorruption } from '../../../pipeline/system-errors.ts';
-import { isPaperKind, shownAs } from '../../../schemas/papers.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { withDate } from '../../selection/dates.ts';
-import { type Filter, matches } from '../../selection/filter.ts';
+import { type DateEvidence, dateEvidenceOf, masksDate } from '#catalogue/links/dates/evidence.ts';
+import { passageRows } from '#catalogue/rows/passage-rows.ts';
+import { withDate } from '#exports/selection/dates.ts';
+import { type Filter, matches } from '#exports/selection/filter.ts';
+import { type PublicDocument, publicDocumentOf } from '#pipeline/public/document.ts';
+import { garbledPages } from '#pipeline/public/garbled.ts';
+import type { Omission } from '#pipeline/public/left-out.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { publicMatches } from '#pipeline/public/undecided.ts';
+import { readPublicView } from '#pipeline/public/view.ts';
+import { type RecordRef, readRecord } from '#pipeline/store/records/repository.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { isPaperKind, shownAs } from '#schemas/papers.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { LeftOutReason, ReportedDocument } from '../options.ts';
 import { shortId } from '../paths.ts';
 import { publicNameOf } from './paper-titles.ts';

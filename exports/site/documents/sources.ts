@@ -1,8 +1,8 @@
 // Lists the files of a store.
 
-import type { ProtectedStore } from '../../../pipeline/public/protected-store.ts';
-import { damageError } from '../../../pipeline/store/edits/repository.ts';
-import { listDocuments, type RecordRef } from '../../../pipeline/store/records/repository.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { damageError } from '#pipeline/store/edits/repository.ts';
+import { listDocuments, type RecordRef } from '#pipeline/store/records/repository.ts';
 
 export type UncountedStep = 'links' | 'downloads' | 'commit';
 

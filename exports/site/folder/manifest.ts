@@ -1,7 +1,7 @@
 // The manifest of a site: which files were written, and a key of what they were made from. It quotes no document.
 import { existsSync, readFileSync } from 'node:fs';
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isSitePath } from '../paths.ts';
 
 const formatVersion = 1;

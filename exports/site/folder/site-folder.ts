@@ -3,8 +3,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { ensureFolder } from '../../../pipeline/local-paths.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { ensureFolder } from '#pipeline/system/local-paths.ts';
 import type { PublishReport } from '../options.ts';
 import { isSitePath } from '../paths.ts';
 import { digestOf, keyOf } from '../version.ts';

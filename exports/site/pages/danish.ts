@@ -1,6 +1,13 @@
 // The Danish text of a site.
 
-import { attendanceLabels, ballotLabels, kindLabels, outcomeLabels, resultLabels, roleLabels } from '../../labels.ts';
+import {
+  attendanceLabels,
+  ballotLabels,
+  kindLabels,
+  outcomeLabels,
+  resultLabels,
+  roleLabels,
+} from '#exports/labels.ts';
 import type { SiteText } from './english.ts';
 
 const counted = (one: string, several: string) => (count: number) =>

@@ -1,6 +1,14 @@
 // The English text of a site.
-import type { ApprovalStatus } from '../../../schemas/record.ts';
-import { attendanceLabels, ballotLabels, kindLabels, outcomeLabels, resultLabels, roleLabels } from '../../labels.ts';
+
+import {
+  attendanceLabels,
+  ballotLabels,
+  kindLabels,
+  outcomeLabels,
+  resultLabels,
+  roleLabels,
+} from '#exports/labels.ts';
+import type { ApprovalStatus } from '#schemas/record.ts';
 
 const counted = (one: string, several: string) => (count: number) =>
   `${count.toLocaleString('en')} ${count === 1 ? one : several}`;

@@ -1,7 +1,7 @@
 // One item of a meeting: its text as printed, with decisions and votes set off.
-import { mainDecisions } from '../../../extractors/parse/decisions/main-motions.ts';
-import type { Evidence } from '../../../schemas/evidence.ts';
-import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '../../../schemas/record.ts';
+import { mainDecisions } from '#extractors/parse/decisions/main-motions.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '#schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import { isParagraph, repeatsTitle, shortTitle } from '../statements.ts';
 import { type Html, html, joined, type Part } from './html.ts';

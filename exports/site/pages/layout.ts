@@ -1,6 +1,6 @@
 // The frame of every page, and the small parts that several pages share.
-import { isPaperKind } from '../../../schemas/papers.ts';
-import type { Outcome } from '../../../schemas/record.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { type Body, bodyNamesOf, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';

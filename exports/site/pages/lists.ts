@@ -1,5 +1,5 @@
 // The pages for browsing: the home page, that of each organization, and the meetings and matters of each body and year.
-import type { FollowedSearch } from '../../../catalogue/news/schema.ts';
+import type { FollowedSearch } from '#catalogue/news/schema.ts';
 import { decisionList } from '../decisions/list.ts';
 import { type Body, isMain, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';

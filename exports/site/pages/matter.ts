@@ -1,7 +1,7 @@
 // The page of each matter: its items across meetings and bodies.
-import { textOrNull } from '../../../catalogue/links/values.ts';
-import { linkedByUser } from '../../../catalogue/outcomes.ts';
-import type { Outcome } from '../../../schemas/record.ts';
+import { textOrNull } from '#catalogue/links/values.ts';
+import { linkedByUser } from '#catalogue/outcomes.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { type Body, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { ownAnchors, paths } from '../paths.ts';

@@ -1,10 +1,10 @@
 // The page and the JSON file of each meeting.
 
-import { keyOfOffice } from '../../../catalogue/links/people/office-keys.ts';
-import { textOrNull } from '../../../catalogue/links/values.ts';
-import { isCertainAttendance } from '../../../catalogue/tables/views.ts';
-import { transcribedBy } from '../../../pipeline/formats/transcriptions/machine-label.ts';
-import type { Item, MinutesRecord } from '../../../schemas/record.ts';
+import { keyOfOffice } from '#catalogue/links/people/office-keys.ts';
+import { textOrNull } from '#catalogue/links/values.ts';
+import { isCertainAttendance } from '#catalogue/tables/views.ts';
+import { transcribedBy } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { bodyNamesOf, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { Content } from '../documents/selection.ts';
 import type { SiteFile } from '../folder/site-folder.ts';

@@ -1,5 +1,5 @@
 // Links a meeting and its items to their papers, and each paper back.
-import { rowsOf } from '../../../catalogue/check-up/rows.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { bodyNamesOf, type Meeting } from '../documents/archive.ts';
 import { headingOf } from '../documents/paper-titles.ts';
 import { paths } from '../paths.ts';

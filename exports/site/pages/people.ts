@@ -1,11 +1,11 @@
 // The optional pages of members: their bodies, offices, attendance and named votes. Staff, guests and ambiguous names get none.
 // Doubtful attendance is left out, and so is a name that may be a masked one.
 import type { SQLOutputValue } from 'node:sqlite';
-import { fullestName } from '../../../catalogue/browse/seats.ts';
-import { textOrNull } from '../../../catalogue/links/values.ts';
-import { isHeldOffice } from '../../../catalogue/person-record.ts';
-import { attendanceOf, isCertainAttendance, isHeld } from '../../../catalogue/tables/views.ts';
-import type { AttendanceStatus, BallotOption } from '../../../schemas/record.ts';
+import { fullestName } from '#catalogue/browse/seats.ts';
+import { textOrNull } from '#catalogue/links/values.ts';
+import { isHeldOffice } from '#catalogue/person-record.ts';
+import { attendanceOf, isCertainAttendance, isHeld } from '#catalogue/tables/views.ts';
+import type { AttendanceStatus, BallotOption } from '#schemas/record.ts';
 import { isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { paths } from '../paths.ts';

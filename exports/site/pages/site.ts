@@ -1,8 +1,8 @@
 // What all pages of a site share: its title, its language, and the ways to name things.
-import { rowsOf } from '../../../catalogue/check-up/rows.ts';
-import { textOrNull } from '../../../catalogue/links/values.ts';
-import { memoised } from '../../../catalogue/memoised.ts';
-import { isDay } from '../../akoma-ntoso/moments.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { textOrNull } from '#catalogue/links/values.ts';
+import { memoised } from '#catalogue/memoised.ts';
+import { isDay } from '#exports/akoma-ntoso/moments.ts';
 import type { FeedHistory } from '../addresses/feed-history.ts';
 import { type Archive, type Body, isMain, type Meeting } from '../documents/archive.ts';
 import type { SiteFolder } from '../folder/site-folder.ts';

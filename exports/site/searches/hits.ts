@@ -1,10 +1,10 @@
 // Runs the published searches in the site's own catalogue, so that no hit rests on text that the site lacks.
 import type { DatabaseSync } from 'node:sqlite';
 import { setImmediate } from 'node:timers/promises';
-import type { ItemsQuery } from '../../../catalogue/browse/matching-items.ts';
-import { inTransaction } from '../../../catalogue/database.ts';
-import { hitsOf } from '../../../catalogue/news/timeline.ts';
-import { openSearchIndex } from '../../../catalogue/search/search-index.ts';
+import type { ItemsQuery } from '#catalogue/browse/matching-items.ts';
+import { inTransaction } from '#catalogue/database.ts';
+import { hitsOf } from '#catalogue/news/timeline.ts';
+import { openSearchIndex } from '#catalogue/search/search-index.ts';
 
 /** Only a site with a published search needs the index, so documents enter it here, and not when they are read. */
 export async function completeIndex(db: DatabaseSync, signal: AbortSignal): Promise<void> {

@@ -1,6 +1,6 @@
 // The timeline and the feed of each published search.
-import type { Filter } from '../../../catalogue/filter.ts';
-import type { FollowedSearch } from '../../../catalogue/news/schema.ts';
+import type { Filter } from '#catalogue/filter.ts';
+import type { FollowedSearch } from '#catalogue/news/schema.ts';
 import { filedUnder } from '../documents/organizations.ts';
 import type { Run } from '../documents/sources.ts';
 import { feedFile, feedId, updatedAt } from '../feeds.ts';

@@ -1,16 +1,16 @@
 // Turns a meeting's corrections into annotations. See docs/review.md.
 
-import type { Issue } from '../../../schemas/codes.ts';
-import type { DocumentInput, MeetingRange } from '../../../schemas/edits/input.ts';
-import { lastHeadingAt } from '../../annotations/spans.ts';
-import { assemble } from '../../assemble/assemble.ts';
-import { isAt } from '../../assemble/details/amounts/places.ts';
-import { latestVerdicts, sumsAt, type Verdict } from '../../assemble/details/amounts/verdicts.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import { secondaryFactOf, withSecondaryChange } from '../../assemble/secondary-facts.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import { isInRange, positionAt } from '../../meetings/position.ts';
+import { lastHeadingAt } from '#extractors/annotations/spans.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { isAt } from '#extractors/assemble/details/amounts/places.ts';
+import { latestVerdicts, sumsAt, type Verdict } from '#extractors/assemble/details/amounts/verdicts.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { secondaryFactOf, withSecondaryChange } from '#extractors/assemble/secondary-facts.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import { isInRange, positionAt } from '#extractors/meetings/position.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
 import { withSource } from '../contribution.ts';
 import { withCorrectedEntries } from './consent.ts';
 import { type Batch, editAnnotations } from './edits.ts';

@@ -1,11 +1,12 @@
 // Finds the text that corrections of lines have changed after another correction was made.
-import type { Anchor } from '../../../schemas/edits/anchor.ts';
-import type { Target } from '../../../schemas/edits/correction.ts';
-import { wordsAt } from '../../annotations/anchor.ts';
-import { isSameInk, keepsPlace } from '../../annotations/scan-places.ts';
-import { hull, overlap } from '../../annotations/spans.ts';
-import { enclosing, type Layout } from '../../layout/model.ts';
-import type { Span } from '../../text/span.ts';
+
+import { wordsAt } from '#extractors/annotations/anchor.ts';
+import { isSameInk, keepsPlace } from '#extractors/annotations/scan-places.ts';
+import { hull, overlap } from '#extractors/annotations/spans.ts';
+import { enclosing, type Layout } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
+import type { Target } from '#schemas/edits/correction.ts';
 import { pageOf } from './masked-ink.ts';
 
 export interface ChangedText {

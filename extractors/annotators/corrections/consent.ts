@@ -1,10 +1,11 @@
 // Lets the entries of a consent list follow a correction of the motion from which they have their outcome.
-import type { Decision } from '../../../schemas/record.ts';
-import type { Annotation, DecisionAnnotation, FactAnnotation } from '../../annotations/annotation.ts';
-import { decided } from '../../annotations/outcome-table.ts';
-import { sharedLength } from '../../annotations/spans.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import type { Span } from '../../text/span.ts';
+
+import type { Annotation, DecisionAnnotation, FactAnnotation } from '#extractors/annotations/annotation.ts';
+import { decided } from '#extractors/annotations/outcome-table.ts';
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Decision } from '#schemas/record.ts';
 
 export function withCorrectedEntries(before: Draft, after: Draft): Annotated {
   const standing = new Set<Annotation>(after.origins.values());

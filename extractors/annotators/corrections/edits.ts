@@ -1,14 +1,15 @@
 // Finds the fact that each change means, and states the change as an annotation.
-import { mainFields } from '../../../schemas/confirmation.ts';
-import type { FactValues, Target as StoredTarget } from '../../../schemas/edits/correction.ts';
-import type { Topic } from '../../../schemas/topic.ts';
-import { bigramDice } from '../../annotations/anchor.ts';
-import { type Annotation, reject, restated } from '../../annotations/annotation.ts';
-import { firstOffset, sharedLength } from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import { topicOf } from '../../assemble/topics.ts';
-import { changedValues } from '../../assemble/typed-values.ts';
-import type { Span } from '../../text/span.ts';
+
+import { bigramDice } from '#extractors/annotations/anchor.ts';
+import { type Annotation, reject, restated } from '#extractors/annotations/annotation.ts';
+import { firstOffset, sharedLength } from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { topicOf } from '#extractors/assemble/topics.ts';
+import { changedValues } from '#extractors/assemble/typed-values.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { mainFields } from '#schemas/confirmation.ts';
+import type { FactValues, Target as StoredTarget } from '#schemas/edits/correction.ts';
+import type { Topic } from '#schemas/topic.ts';
 import { annotationAt, type ListRole, pinned, type Target, targetsIn } from './targets.ts';
 
 /** A change whose anchors are resolved. `keep` is a fact of a review. */

@@ -1,7 +1,7 @@
 // Turns corrections of the meeting's header fields into annotations.
-import { type Annotation, meetingFields, rejectOthers } from '../../annotations/annotation.ts';
-import { hull, sharedLength } from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
+import { type Annotation, meetingFields, rejectOthers } from '#extractors/annotations/annotation.ts';
+import { hull, sharedLength } from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
 import type { Batch } from './edits.ts';
 
 export function fieldAnnotations(

@@ -1,10 +1,10 @@
 // Parses selected text as a heading.
-import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import { numberMark } from '../../layout/number-marks.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { numberMark } from '#extractors/layout/number-marks.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 type Heading = Pick<HeadingAnnotation, 'start' | 'end' | 'from' | 'to' | 'number' | 'level'>;
 

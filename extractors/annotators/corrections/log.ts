@@ -1,8 +1,8 @@
 // Reads the corrections among a meeting's inputs, and determines which are in force.
 
-import { type Correction, correction } from '../../../schemas/edits/correction.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import type { LineChange } from '../../../schemas/edits/line-change.ts';
+import { type Correction, correction } from '#schemas/edits/correction.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { LineChange } from '#schemas/edits/line-change.ts';
 
 export interface LoggedCorrection extends Correction {
   readonly number: number;

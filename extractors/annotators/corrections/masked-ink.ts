@@ -1,12 +1,13 @@
 // Finds the masked lines of a scan by their place, for a page that is read differently than when the mask was made.
-import type { Anchor } from '../../../schemas/edits/anchor.ts';
-import type { PageModel } from '../../../schemas/pages.ts';
-import type { MaskedArea } from '../../../schemas/record.ts';
-import { resolveAnchor, wordsOnPage } from '../../annotations/anchor.ts';
-import { boxesAlong, isSameInk, keepsPlace } from '../../annotations/scan-places.ts';
-import { overlap } from '../../annotations/spans.ts';
-import type { Layout } from '../../layout/model.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { resolveAnchor, wordsOnPage } from '#extractors/annotations/anchor.ts';
+import { boxesAlong, isSameInk, keepsPlace } from '#extractors/annotations/scan-places.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Anchor } from '#schemas/edits/anchor.ts';
+import type { PageModel } from '#schemas/pages.ts';
+import type { MaskedArea } from '#schemas/record.ts';
 
 export interface MaskedInk {
   /** The words on it, besides those that still read like the quote. */

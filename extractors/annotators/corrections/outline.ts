@@ -1,12 +1,12 @@
 // Turns corrections of headings into annotations. Facts follow their text, and the rules may find more in changed items.
 
-import { passagesOf, reject } from '../../annotations/annotation.ts';
-import { merge } from '../../annotations/merge.ts';
-import { firstOffset, hull, itemIndexAt, sharedLength } from '../../annotations/spans.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import { outlineOf } from '../../assemble/outline.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import type { Span } from '../../text/span.ts';
+import { passagesOf, reject } from '#extractors/annotations/annotation.ts';
+import { merge } from '#extractors/annotations/merge.ts';
+import { firstOffset, hull, itemIndexAt, sharedLength } from '#extractors/annotations/spans.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import { outlineOf } from '#extractors/assemble/outline.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { withSource } from '../contribution.ts';
 import { readFurther, standing } from '../reread.ts';
 import { type Batch, editAnnotations } from './edits.ts';

@@ -1,6 +1,6 @@
-import type { DocumentInput, MeetingRange } from '../../../schemas/edits/input.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import type { Publication } from '../../assemble/facts.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import type { Publication } from '#extractors/assemble/facts.ts';
+import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
 import { correctionLog } from './log.ts';
 import { masksOf } from './masks.ts';
 

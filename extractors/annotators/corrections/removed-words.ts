@@ -1,8 +1,9 @@
 // Keeps a correction or a review from restoring words that were found to be hidden or redacted after it was made.
-import type { FactValues, Target } from '../../../schemas/edits/correction.ts';
-import type { Layout } from '../../layout/model.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
-import { wordsIn } from '../../text/word-changes.ts';
+
+import type { Layout } from '#extractors/layout/model.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { wordsIn } from '#extractors/text/word-changes.ts';
+import type { FactValues, Target } from '#schemas/edits/correction.ts';
 
 const keysIn = (text: string): Set<string> => new Set(wordsIn(text).map(({ key }) => key));
 

@@ -1,11 +1,11 @@
 // Lists the facts of a draft as a correction sees them, and makes the annotation for newly selected text.
 
-import type { FactValues } from '../../../schemas/edits/correction.ts';
-import type { FactAnnotation } from '../../annotations/annotation.ts';
-import { firstOffset, hull, underOf } from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import { valuesOf } from '../../assemble/typed-values.ts';
-import type { Span } from '../../text/span.ts';
+import type { FactAnnotation } from '#extractors/annotations/annotation.ts';
+import { firstOffset, hull, underOf } from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { valuesOf } from '#extractors/assemble/typed-values.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
 import { headingAt } from './headings.ts';
 
 export type ListRole = keyof typeof valuesOf;

@@ -1,13 +1,14 @@
 // Lets an outcome follow the correction or deletion of the vote on which it rested.
-import type { Decision, Vote } from '../../../schemas/record.ts';
-import { type Annotation, type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
-import type { LinkedMatter } from '../../annotations/matter.ts';
-import { decided } from '../../annotations/outcome-table.ts';
-import { factSpan, sharedLength, united } from '../../annotations/spans.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { isMotion, reportedOutcome } from '../../resolve/decisions/context.ts';
-import { outside } from '../../text/span.ts';
+
+import { type Annotation, type DecisionAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
+import type { LinkedMatter } from '#extractors/annotations/matter.ts';
+import { decided } from '#extractors/annotations/outcome-table.ts';
+import { factSpan, sharedLength, united } from '#extractors/annotations/spans.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { isMotion, reportedOutcome } from '#extractors/resolve/decisions/context.ts';
+import { outside } from '#extractors/text/span.ts';
+import type { Decision, Vote } from '#schemas/record.ts';
 
 interface Change {
   readonly before: readonly Vote[];

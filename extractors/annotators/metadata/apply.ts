@@ -1,11 +1,12 @@
 // Turns supplied metadata into annotations of the meeting header, and reports where the document disagrees.
-import type { Issue } from '../../../schemas/codes.ts';
-import type { DocumentInput, MeetingRange } from '../../../schemas/edits/input.ts';
-import type { Meeting } from '../../../schemas/record.ts';
-import type { Annotation } from '../../annotations/annotation.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import { withoutDiacritics } from '../../text/normalisation.ts';
+
+import type { Annotation } from '#extractors/annotations/annotation.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { withoutDiacritics } from '#extractors/text/normalisation.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
+import type { Meeting } from '#schemas/record.ts';
 import { withSource } from '../contribution.ts';
 import { metadataIn, suppliedBy } from './state.ts';
 

@@ -1,7 +1,7 @@
 // Resolves the metadata inputs of a file into the values that apply now.
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import { type MetadataState, metadataState, type Supplied } from '../../../schemas/edits/supplied.ts';
-import { isPaperKind } from '../../../schemas/papers.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import { type MetadataState, metadataState, type Supplied } from '#schemas/edits/supplied.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 
 export const noMetadata: MetadataState = { formatVersion: 1, fromPath: {}, values: {} };
 

@@ -1,10 +1,10 @@
 // Decides whether an answer has faults of its own. Where it only differs from the tagger, that is a dispute.
 
-import type { AnsweredPart } from '../../../schemas/assist/model.ts';
-import type { IssueCode } from '../../../schemas/codes.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { validate } from '../../validation/validate.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { validate } from '#extractors/validation/validate.ts';
+import type { AnsweredPart } from '#schemas/assist/model.ts';
+import type { IssueCode } from '#schemas/codes.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Reading } from './reading.ts';
 
 /** A model that can follow the format loses a few per cent of its pointers. */

@@ -1,14 +1,14 @@
 // Adds the annotations of the newest usable answer of a language model, and reports the newer ones that were not usable.
 
-import { type ModelFailure, type ModelInput, modelInput } from '../../../schemas/assist/model.ts';
-import type { Issue, IssueCode } from '../../../schemas/codes.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import type { Profile } from '../../../schemas/learning/profile.ts';
-import { sharedLength } from '../../annotations/spans.ts';
-import { assemble } from '../../assemble/assemble.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import { compareReadings } from '../../validation/disputes/comparison.ts';
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { compareReadings } from '#extractors/validation/disputes/comparison.ts';
+import { type ModelFailure, type ModelInput, modelInput } from '#schemas/assist/model.ts';
+import type { Issue, IssueCode } from '#schemas/codes.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import { draftRecord, objectionTo } from './acceptance.ts';
 import { withAnsweredClosures } from './closures.ts';
 import { withoutSettled } from './held-out.ts';

@@ -3,9 +3,9 @@
 //   <page 2>
 //   #7 {b 14pt} 3. Duck pond fence
 //   | #8 Ada Finch | | #9 x |
-import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
-import { type Block, type CellPlace, firstLine, type Layout, type Line, right } from '../../layout/model.ts';
-import type { Span } from '../../text/span.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import { type Block, type CellPlace, firstLine, type Layout, type Line, right } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** What may be sent of a document. */
 export interface Disclosure {

@@ -1,6 +1,6 @@
 // Divides the blocks of a long document into requests, at item boundaries where possible.
-import { overlapIndex } from '../../annotations/spans.ts';
-import type { ItemSegment } from '../../outline/model.ts';
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import type { ItemSegment } from '#extractors/outline/model.ts';
 import type { PromptBlock } from './blocks.ts';
 
 export type Chunk = readonly PromptBlock[];

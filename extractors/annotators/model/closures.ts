@@ -1,12 +1,13 @@
 // Closes the items that a model says are closed. They are added to what lower sources closed, which only a reviewer opens.
-import type { AnsweredPart } from '../../../schemas/assist/model.ts';
-import { hull, itemSpan, lastHeadingAt } from '../../annotations/spans.ts';
-import { assemble } from '../../assemble/assemble.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import type { PlacedClosure } from '../../assemble/facts.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import { accessIn } from '../../privacy/closures/earlier.ts';
-import type { Span } from '../../text/span.ts';
+
+import { hull, itemSpan, lastHeadingAt } from '#extractors/annotations/spans.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import type { PlacedClosure } from '#extractors/assemble/facts.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import { accessIn } from '#extractors/privacy/closures/earlier.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { AnsweredPart } from '#schemas/assist/model.ts';
 import { placeBlocks, pointersInto } from './pointers.ts';
 
 export const closesItems = ({ answer }: AnsweredPart): boolean => answer.items.some(({ closed }) => closed);

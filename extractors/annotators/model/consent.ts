@@ -1,7 +1,7 @@
 // Keeps the items that one motion decides, such as the entries of a consent agenda, apart from each other and from that motion.
-import type { DecisionAnnotation, FactAnnotation, HeadingAnnotation } from '../../annotations/annotation.ts';
-import { overlap, sameSpan } from '../../annotations/spans.ts';
-import { spanKey } from '../../text/span.ts';
+import type { DecisionAnnotation, FactAnnotation, HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { overlap, sameSpan } from '#extractors/annotations/spans.ts';
+import { spanKey } from '#extractors/text/span.ts';
 import { entryDecision } from '../consent.ts';
 
 export interface AnsweredFacts {

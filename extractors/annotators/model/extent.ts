@@ -3,13 +3,13 @@
 //   Ek moved to buy the gate, which passed 5-0. Ayes: Ek, Holm.
 //            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^                         an answer
 //   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^                    the decision
-import { ruleAnnotations } from '../../annotations/merge.ts';
-import { byStart, hull, itemIndexAt, overlap, united } from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import type { StatementKind } from '../../parse/statements/statements.ts';
-import { statementsIn } from '../../parse/statements/text-statements.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
+import { ruleAnnotations } from '#extractors/annotations/merge.ts';
+import { byStart, hull, itemIndexAt, overlap, united } from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import type { StatementKind } from '#extractors/parse/statements/statements.ts';
+import { statementsIn } from '#extractors/parse/statements/text-statements.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Sentences of these kinds belong to the vote on a motion. */
 const ofVote: ReadonlySet<StatementKind> = new Set(['seconding', 'result', 'verdict', 'tally']);

@@ -1,17 +1,18 @@
 // Turns the meeting fields and the attendance of a model's answers into annotations.
-import type { ModelAnswer } from '../../../schemas/assist/model.ts';
+
 import {
   type Annotation,
   type AttendeeAnnotation,
   type MeetingField,
   meetingFields,
-} from '../../annotations/annotation.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { overlap } from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { currentValue, isTextField, valueAround } from '../../parse/meeting/field-values.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+} from '#extractors/annotations/annotation.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { currentValue, isTextField, valueAround } from '#extractors/parse/meeting/field-values.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { ModelAnswer } from '#schemas/assist/model.ts';
 import { crossesHeading, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';
 

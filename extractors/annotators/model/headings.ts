@@ -1,13 +1,13 @@
 // Turns an item of a model's answer into a heading annotation.
 
-import type { AnsweredItem } from '../../../schemas/assist/model.ts';
-import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { textKey, withPunctuation } from '../../annotations/quotes.ts';
-import { headingSpan, hull, indexAfter, overlap } from '../../annotations/spans.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { textKey, withPunctuation } from '#extractors/annotations/quotes.ts';
+import { headingSpan, hull, indexAfter, overlap } from '#extractors/annotations/spans.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { AnsweredItem } from '#schemas/assist/model.ts';
 import { crossesHeading, findWords, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';
 

@@ -1,10 +1,10 @@
 // Checks an answer that a profile was learned from. That profile repeats the answer, so the tagger checks it instead, and
 // the profile lists the tagger's disputes that it did not raise itself when it was learned without that answer.
 import { hash } from 'node:crypto';
-import type { LinearModel, Profile } from '../../../schemas/learning/profile.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { Compared, MinutesFacts } from '../../assemble/facts.ts';
-import { compareReadings, counterpartsIn } from '../../validation/disputes/comparison.ts';
+import type { Compared, MinutesFacts } from '#extractors/assemble/facts.ts';
+import { compareReadings, counterpartsIn } from '#extractors/validation/disputes/comparison.ts';
+import type { LinearModel, Profile } from '#schemas/learning/profile.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { draftRecord } from './acceptance.ts';
 
 /** Holds no text, and is valid for one answer only. */

@@ -1,8 +1,7 @@
 // Turns the decisions and attachments of a model's answer into annotations.
 
-import type { AnsweredItem } from '../../../schemas/assist/model.ts';
-import type { AttachmentAnnotation, DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
-import { textKey, withPunctuation } from '../../annotations/quotes.ts';
+import type { AttachmentAnnotation, DecisionAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { textKey, withPunctuation } from '#extractors/annotations/quotes.ts';
 import {
   byStart,
   disjoint,
@@ -13,10 +12,11 @@ import {
   sameSpan,
   sharedLength,
   spanDice,
-} from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import { untalliedMovers } from '../../parse/votes/untallied.ts';
-import { type Span, sliceOf, spanKey } from '../../text/span.ts';
+} from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { untalliedMovers } from '#extractors/parse/votes/untallied.ts';
+import { type Span, sliceOf, spanKey } from '#extractors/text/span.ts';
+import type { AnsweredItem } from '#schemas/assist/model.ts';
 import { extentOf } from './extent.ts';
 import { crossesHeading, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';

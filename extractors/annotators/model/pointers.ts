@@ -2,14 +2,14 @@
 //
 //   12     12-14     12|Ada Finch     12-14|It was agreed|by next May
 
-import type { AnsweredPart } from '../../../schemas/assist/model.ts';
-import { resolveAnchor } from '../../annotations/anchor.ts';
-import { correspondingWords } from '../../annotations/other-reading.ts';
-import { findQuote, tokenize, tokensOf } from '../../annotations/quotes.ts';
-import { hull, overlap, sharedLength, spansIn } from '../../annotations/spans.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { resolveAnchor } from '#extractors/annotations/anchor.ts';
+import { correspondingWords } from '#extractors/annotations/other-reading.ts';
+import { findQuote, tokenize, tokensOf } from '#extractors/annotations/quotes.ts';
+import { hull, overlap, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { AnsweredPart } from '#schemas/assist/model.ts';
 
 /** A block of a request, where it is now and as the model saw it. Null if it is no longer found. */
 type PlacedBlock = (Span & { readonly run: number; readonly quote?: string }) | null;

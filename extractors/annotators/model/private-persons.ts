@@ -1,7 +1,8 @@
 // Finds the private persons that any answer of a model names, even a rejected, stale or replaced one.
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { Span } from '../../text/span.ts';
+
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
 import { attemptsIn } from './apply.ts';
 import { findWords, placeBlocks, pointersInto } from './pointers.ts';
 

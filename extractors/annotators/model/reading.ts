@@ -1,10 +1,11 @@
 // Turns a stored answer into annotations. Text that the model did not see keeps its facts.
-import type { AnsweredPart } from '../../../schemas/assist/model.ts';
-import { type Annotation, type FactAnnotation, meetingFields } from '../../annotations/annotation.ts';
-import { disjoint, hull } from '../../annotations/spans.ts';
-import { assemble } from '../../assemble/assemble.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import { type Span, spanKey } from '../../text/span.ts';
+
+import { type Annotation, type FactAnnotation, meetingFields } from '#extractors/annotations/annotation.ts';
+import { disjoint, hull } from '#extractors/annotations/spans.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { type Span, spanKey } from '#extractors/text/span.ts';
+import type { AnsweredPart } from '#schemas/assist/model.ts';
 import { withSource } from '../contribution.ts';
 import { reread } from '../reread.ts';
 import { withConsentEntries, withJointDecisions, withSharedVotes } from './consent.ts';

@@ -1,6 +1,6 @@
 // Marks spans as coming from the model.
-import type { SourcedSpan } from '../../annotations/annotation.ts';
-import type { Span } from '../../text/span.ts';
+import type { SourcedSpan } from '#extractors/annotations/annotation.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** A model gives no score. In the record, agreement with the tagger replaces this one. */
 const confidence = 0.9;

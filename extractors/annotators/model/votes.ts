@@ -1,12 +1,18 @@
 // Turns the votes of a model's answer into annotations, with their counts and voters.
-import type { AnsweredItem, AnsweredVote } from '../../../schemas/assist/model.ts';
-import { countedOptions, type NamedVote, type VoteAnnotation, type VotePart } from '../../annotations/annotation.ts';
-import { textKey, tokensOf } from '../../annotations/quotes.ts';
-import { byStart, factSpan, hull, overlap, sameSpan, spanDice, spansIn } from '../../annotations/spans.ts';
-import { isParty } from '../../assemble/details/parties.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import { countAt } from '../../parse/votes/vote-text.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import {
+  countedOptions,
+  type NamedVote,
+  type VoteAnnotation,
+  type VotePart,
+} from '#extractors/annotations/annotation.ts';
+import { textKey, tokensOf } from '#extractors/annotations/quotes.ts';
+import { byStart, factSpan, hull, overlap, sameSpan, spanDice, spansIn } from '#extractors/annotations/spans.ts';
+import { isParty } from '#extractors/assemble/details/parties.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { countAt } from '#extractors/parse/votes/vote-text.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { AnsweredItem, AnsweredVote } from '#schemas/assist/model.ts';
 import { parseVote } from '../contribution.ts';
 import { findWords, type Pointers } from './pointers.ts';
 import { fromModel } from './source.ts';

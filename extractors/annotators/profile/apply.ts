@@ -1,7 +1,6 @@
 // Annotates a document with a profile: first the headings, then the facts under them.
 
-import { learnedIn, type Profile } from '../../../schemas/learning/profile.ts';
-import type { AnnotationOf, Role } from '../../annotations/annotation.ts';
+import type { AnnotationOf, Role } from '#extractors/annotations/annotation.ts';
 import {
   type Annotation,
   type FactAnnotation,
@@ -9,12 +8,13 @@ import {
   originalOf,
   rejectOthers,
   ruleOf,
-} from '../../annotations/annotation.ts';
-import { merge, ruleAnnotations } from '../../annotations/merge.ts';
-import { disjoint } from '../../annotations/spans.ts';
-import { assemble } from '../../assemble/assemble.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
-import type { Candidate } from '../../tagger/decode/candidates.ts';
+} from '#extractors/annotations/annotation.ts';
+import { merge, ruleAnnotations } from '#extractors/annotations/merge.ts';
+import { disjoint } from '#extractors/annotations/spans.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { learnedIn, type Profile } from '#schemas/learning/profile.ts';
 import { withSource } from '../contribution.ts';
 import { reread } from '../reread.ts';
 import { withTagged } from '../tagger.ts';

@@ -1,7 +1,7 @@
 // Measures how far a profile departs from the facts without it.
-import { factSpan, headingSpan, overlapIndex, spanDice } from '../../annotations/spans.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import type { Span } from '../../text/span.ts';
+import { factSpan, headingSpan, overlapIndex, spanDice } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Span similarity from which two sources mean the same fact. */
 const sameFact = 0.75;

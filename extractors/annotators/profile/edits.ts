@@ -1,21 +1,22 @@
 // Enforces the editable lists of a profile, which outrank its learned models.
-import { learnedIn, type Profile } from '../../../schemas/learning/profile.ts';
-import { outcome } from '../../../schemas/record.ts';
+
 import type {
   Annotation,
   DecisionAnnotation,
   FactAnnotation,
   HeadingAnnotation,
-} from '../../annotations/annotation.ts';
-import { decided } from '../../annotations/outcome-table.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { byStart, disjoint, factSpan, indexAfter, overlap } from '../../annotations/spans.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+} from '#extractors/annotations/annotation.ts';
+import { decided } from '#extractors/annotations/outcome-table.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { byStart, disjoint, factSpan, indexAfter, overlap } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { learnedIn, type Profile } from '#schemas/learning/profile.ts';
+import { outcome } from '#schemas/record.ts';
 import { headingAt } from './features/heading.ts';
 import { namesFor, occurrences, printedNames } from './features/listed.ts';
 import { describedUnits } from './features/unit-features.ts';

@@ -1,9 +1,10 @@
 // Keeps the roles that a profile was not taught to change, because its attendees skip the tagger's checks of roles.
-import type { Profile } from '../../../schemas/learning/profile.ts';
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { merge } from '../../annotations/merge.ts';
-import { overlapIndex } from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
+
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { merge } from '#extractors/annotations/merge.ts';
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import { occurrences } from './features/listed.ts';
 import { isConfirmed } from './residual/targets.ts';
 

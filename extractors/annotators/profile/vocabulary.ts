@@ -1,13 +1,13 @@
 // Adds the labels and month names of a profile to a language, so that the rules understand them.
 
-import type { LabelKind, Profile } from '../../../schemas/learning/profile.ts';
-import type { Annotated } from '../../assemble/draft.ts';
-import type { Language } from '../../languages/language.ts';
-import { type Lexicon, lexiconOf } from '../../languages/lexicon.ts';
-import { prepareText } from '../../outline/prepared-text.ts';
-import { segment } from '../../outline/segment.ts';
-import { applyRules } from '../../rules/rules.ts';
-import { fold } from '../../text/folding.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import type { Language } from '#extractors/languages/language.ts';
+import { type Lexicon, lexiconOf } from '#extractors/languages/lexicon.ts';
+import { prepareText } from '#extractors/outline/prepared-text.ts';
+import { segment } from '#extractors/outline/segment.ts';
+import { applyRules } from '#extractors/rules/rules.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { LabelKind, Profile } from '#schemas/learning/profile.ts';
 
 type Vocabulary = Pick<Profile, 'labels' | 'months'>;
 

@@ -1,7 +1,8 @@
 // Gives each decision its kind. It is business unless its words, its item's title or its list show otherwise.
-import { type Decision, type DecisionKind, decisionKind, type Item } from '../../../schemas/record.ts';
-import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
+
+import { type FactAnnotation, originalOf } from '#extractors/annotations/annotation.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { type Decision, type DecisionKind, decisionKind, type Item } from '#schemas/record.ts';
 import { withTopic } from '../topics.ts';
 import { markCorrected } from '../typed-values.ts';
 import { isOnList } from './lists.ts';

@@ -1,8 +1,9 @@
 // Finds the motion on a list whose entries have decisions of their own, which would otherwise count twice.
-import type { Decision, Item } from '../../../schemas/record.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { headsConsentList, namesConsentList } from '../../parse/items/consent.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
+
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { headsConsentList, namesConsentList } from '#extractors/parse/items/consent.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Decision, Item } from '#schemas/record.ts';
 import { kindMatchers } from './matchers.ts';
 import { openingOf } from './wording.ts';
 

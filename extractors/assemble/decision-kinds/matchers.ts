@@ -1,6 +1,6 @@
 // Compiles a language's procedure.yaml.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
 
 export const kindMatchers = perLexicon(({ language: { procedure, general } }: Lexicon) => ({
   conduct: listMatcher(procedure.conduct),

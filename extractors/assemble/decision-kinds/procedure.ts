@@ -1,11 +1,12 @@
 // Finds the decisions on how a meeting itself ran.
 //
 //   Ek moved to adjourn.      Minutes ⏎ Approved.      ~Minutes and bills ⏎ Ek moved to pay the bills.~
-import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
+
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Decision, Item, Outcome } from '#schemas/record.ts';
 import { kindMatchers } from './matchers.ts';
 import { firstSentenceOf, openingOf, wordingsOf } from './wording.ts';
 

@@ -1,11 +1,12 @@
 // Finds the decisions that only lead to another: amendments to a motion, and readings before the final one.
-import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
-import { memoised } from '../../text/memoised.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span } from '../../text/span.ts';
+
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import type { Decision, Item, Outcome } from '#schemas/record.ts';
 import { kindMatchers } from './matchers.ts';
 import { isProcedure } from './procedure.ts';
 import { openingOf, wordingsOf } from './wording.ts';

@@ -1,6 +1,7 @@
 // Gives the words of a decision that say what it is about.
-import type { Decision } from '../../../schemas/record.ts';
-import { fold } from '../../text/folding.ts';
+
+import { fold } from '#extractors/text/folding.ts';
+import type { Decision } from '#schemas/record.ts';
 
 /** Characters that hold a motion's movers and its verb. Later ones are conditions, or mention other matters in passing. */
 const openingLength = 260;

@@ -1,6 +1,6 @@
 // Finds the candidates that a sentence names, each with an office.
-import { isOldText } from '../../languages/old-spelling.ts';
-import type { Span } from '../../text/span.ts';
+import { isOldText } from '#extractors/languages/old-spelling.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { areListed, endWithSuffix, followsArticle, type Name, namesIn, wordBefore } from './names.ts';
 import { labelOf, officeCues, officeFor } from './offices.ts';
 import { isParty } from './parties.ts';

@@ -1,10 +1,10 @@
 // Tells the choice of a thing from the election of a person.
 //
 //   Udvalget valgte placeringen ved Søndre Ringvej.        ~Udvalget valgte Karen Skov.~        ~Begge genvalgt.~
-import { sharedLength } from '../../annotations/spans.ts';
-import type { Scope } from '../../parse/context.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { followsArticle, namesIn } from './names.ts';
 import { officeCues } from './offices.ts';
 import { sentencesOf } from './place.ts';

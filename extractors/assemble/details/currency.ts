@@ -1,10 +1,10 @@
 // Decides which currency a shared sign such as "$" means, from the places that the document names.
 
-import type { Segmented } from '../../outline/model.ts';
-import { moneyIn } from '../../parse/amounts/amounts.ts';
-import { assumedCurrency } from '../../parse/amounts/shared-signs.ts';
-import { dollarAddresses } from '../../text/international.ts';
-import { memoised } from '../../text/memoised.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { assumedCurrency } from '#extractors/parse/amounts/shared-signs.ts';
+import { dollarAddresses } from '#extractors/text/international.ts';
+import { memoised } from '#extractors/text/memoised.ts';
 import { cuesIn, detailWords } from './words.ts';
 
 /** An address, or a place in the header, counts as so many mentions. */

@@ -1,12 +1,12 @@
 // Adds to each decision what is read around it: operative text, amounts, dissent and elected people.
 
-import { isDoubtful } from '../../../schemas/decision.ts';
-import type { FactValues } from '../../../schemas/edits/correction.ts';
-import type { Amount, Decision, DecisionPart, Item, Vote } from '../../../schemas/record.ts';
-import { type FactAnnotation, originalOf } from '../../annotations/annotation.ts';
-import { firstOffset, hull, itemIndexAt, itemSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
-import { itemWithout } from '../../outline/sections/sections.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { type FactAnnotation, originalOf } from '#extractors/annotations/annotation.ts';
+import { firstOffset, hull, itemIndexAt, itemSpan, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import { itemWithout } from '#extractors/outline/sections/sections.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { isDoubtful } from '#schemas/decision.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
+import type { Amount, Decision, DecisionPart, Item, Vote } from '#schemas/record.ts';
 import { entryTest } from '../consent.ts';
 import type { MinutesFacts, SourceNotes } from '../facts.ts';
 import { changedValues, markCorrected, valuesOf } from '../typed-values.ts';

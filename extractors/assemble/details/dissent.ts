@@ -1,12 +1,13 @@
 // Reads who voted against a decision, or had their dissent recorded.
 //
 //   Ann Ek (V) and the Green group could not support it.        Carried 4-1 (against: Holm).
-import type { Ballot, Dissent, Vote } from '../../../schemas/record.ts';
-import { factSpan, hull, overlap, sharedLength } from '../../annotations/spans.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { neither } from '../../parse/empty-fields.ts';
-import { withoutAside } from '../../parse/people/name-ends.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { factSpan, hull, overlap, sharedLength } from '#extractors/annotations/spans.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { neither } from '#extractors/parse/empty-fields.ts';
+import { withoutAside } from '#extractors/parse/people/name-ends.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Ballot, Dissent, Vote } from '#schemas/record.ts';
 import { hasVoted, isThere, isVisitor } from '../presence.ts';
 import { areListed, followsArticle, type Name, namesIn } from './names.ts';
 import { isParty } from './parties.ts';

@@ -2,13 +2,13 @@
 //
 //   Ann Ek was elected chair.        Treasurer: Bo Lund        Ek and Lund stood. Both were elected.
 
-import type { DecisionPart, ElectedPerson } from '../../../schemas/record.ts';
-import { factSpan, hull, overlap } from '../../annotations/spans.ts';
-import { officesIn as rolesOf } from '../../languages/attendance/roles.ts';
-import { attendeeKey } from '../../parse/context.ts';
-import { isElection as isElectionItem } from '../../parse/items/elections.ts';
-import { fold } from '../../text/folding.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { factSpan, hull, overlap } from '#extractors/annotations/spans.ts';
+import { officesIn as rolesOf } from '#extractors/languages/attendance/roles.ts';
+import { attendeeKey } from '#extractors/parse/context.ts';
+import { isElection as isElectionItem } from '#extractors/parse/items/elections.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { DecisionPart, ElectedPerson } from '#schemas/record.ts';
 import { bracketsIn, type Candidate, candidatesAt } from './candidates.ts';
 import { choosesThing } from './choices.ts';
 import { namesIn } from './names.ts';

@@ -1,13 +1,13 @@
 // Finds the names of people and parties in running text: runs of capitalised words, without titles and common words.
 
-import { hull, sharedLength } from '../../annotations/spans.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { isOldText } from '../../languages/old-spelling.ts';
-import { vocabularyOf } from '../../languages/vocabulary.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { attendeeKey, type Scope } from '../../parse/context.ts';
-import { isTitle } from '../../parse/votes/names.ts';
+import { hull, sharedLength } from '#extractors/annotations/spans.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { isOldText } from '#extractors/languages/old-spelling.ts';
+import { vocabularyOf } from '#extractors/languages/vocabulary.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { attendeeKey, type Scope } from '#extractors/parse/context.ts';
+import { isTitle } from '#extractors/parse/votes/names.ts';
 import {
   ambiguousGivenNames,
   commonParticles,
@@ -15,9 +15,9 @@ import {
   nameParticles,
   nameSuffixes,
   shortGivenNames,
-} from '../../text/international.ts';
-import { wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+} from '#extractors/text/international.ts';
+import { wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isParty, type PartyScope } from './parties.ts';
 import { detailWords } from './words.ts';
 

@@ -1,9 +1,9 @@
 // Finds the offices of an election, and pairs them with the names of its sentence.
 
-import { officesIn as rolesOf } from '../../languages/attendance/roles.ts';
-import { attendeeKey, type Scope } from '../../parse/context.ts';
-import { fold } from '../../text/folding.ts';
-import type { Span } from '../../text/span.ts';
+import { officesIn as rolesOf } from '#extractors/languages/attendance/roles.ts';
+import { attendeeKey, type Scope } from '#extractors/parse/context.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Name, wordBefore } from './names.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 

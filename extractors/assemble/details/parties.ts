@@ -1,9 +1,9 @@
 // Tells the names of parties from those of people.
 
-import type { Attendance, Vote } from '../../../schemas/record.ts';
-import type { Scope } from '../../parse/context.ts';
-import { fold } from '../../text/folding.ts';
-import { wholeIn } from '../../text/phrases/matcher.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { Attendance, Vote } from '#schemas/record.ts';
 import { detailWords, hasCue } from './words.ts';
 
 export interface PartyScope extends Scope {

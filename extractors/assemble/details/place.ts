@@ -1,16 +1,16 @@
 // What the readers of a decision's details know about it.
 
-import type { Evidence } from '../../../schemas/evidence.ts';
-import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
-import type { DetailCandidate } from '../../annotations/details.ts';
-import { factSpan, hull } from '../../annotations/spans.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { ItemSegment } from '../../outline/model.ts';
-import type { Scope } from '../../parse/context.ts';
-import { wordCount } from '../../text/characters.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import type { DetailCandidate } from '#extractors/annotations/details.ts';
+import { factSpan, hull } from '#extractors/annotations/spans.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { ItemSegment } from '#extractors/outline/model.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Decision, Item, Outcome } from '#schemas/record.ts';
 import type { PartyScope } from './parties.ts';
 
 export interface Place extends PartyScope {

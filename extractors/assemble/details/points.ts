@@ -1,13 +1,14 @@
 // Splits a recommendation into its points, and selects those that a decision names.
 //
 //   Points 1 and 3 approved. Point 2 postponed.        Approved, but point 2 is withdrawn.
-import type { DecisionPart, Outcome } from '../../../schemas/record.ts';
-import { hull } from '../../annotations/spans.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { partsIn } from '../../parse/decisions/parts.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import type { PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { hull } from '#extractors/annotations/spans.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { partsIn } from '#extractors/parse/decisions/parts.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import type { PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { DecisionPart, Outcome } from '#schemas/record.ts';
 import { cite, isCarried, type Place, paragraphsOf, wordsIn } from './place.ts';
 import { decidingParts } from './reference.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';

@@ -1,11 +1,11 @@
 // Tells whether a decision states its substance, or only refers to it.
-import { sharedLength } from '../../annotations/spans.ts';
-import type { Scope } from '../../parse/context.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import type { PhraseMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import type { PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { sentencesOf, wordsIn } from './place.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 

@@ -1,11 +1,11 @@
 // Finds the substitute motion that a decision has adopted, whose words and sums replace those of the main motion.
 //
 //   Ek proposed to spend $7,000.   ~Holm made a counter-proposal to spend $4,000.~   The counter-proposal was adopted.
-import { hull } from '../../annotations/spans.ts';
-import { isSubstitute, rankNamedIn } from '../../parse/decisions/main-motions.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { resultMatchers, rulingIn } from '../../parse/decisions/rulings.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { isSubstitute, rankNamedIn } from '#extractors/parse/decisions/main-motions.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { resultMatchers, rulingIn } from '#extractors/parse/decisions/rulings.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isCarried, type Place, sentencesOf } from './place.ts';
 import { hasCue } from './words.ts';
 

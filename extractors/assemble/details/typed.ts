@@ -1,13 +1,14 @@
 // Turns details that a reviewer typed into those of the record. Each gets evidence if it is printed in the item.
-import { type Confirmer, withConfirmed } from '../../../schemas/confirmation.ts';
-import type { FactValues } from '../../../schemas/edits/correction.ts';
-import type { Evidence } from '../../../schemas/evidence.ts';
-import type { Amount, DecisionPart, Dissent, ElectedPerson } from '../../../schemas/record.ts';
-import { findQuote, tokenize, withPunctuation } from '../../annotations/quotes.ts';
-import { firstOffset, itemSpan } from '../../annotations/spans.ts';
-import { figuresIn, type Money, moneyIn } from '../../parse/amounts/amounts.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { findQuote, tokenize, withPunctuation } from '#extractors/annotations/quotes.ts';
+import { firstOffset, itemSpan } from '#extractors/annotations/spans.ts';
+import { figuresIn, type Money, moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { type Confirmer, withConfirmed } from '#schemas/confirmation.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Amount, DecisionPart, Dissent, ElectedPerson } from '#schemas/record.ts';
 import { undecided } from './amounts/states.ts';
 import { localCurrency } from './currency.ts';
 import { cite, type Place, personIdOf } from './place.ts';

@@ -1,8 +1,8 @@
 // Compiles a language's words for the details of decisions, and finds them in spans.
-import { byStart, disjoint } from '../../annotations/spans.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, listMatcher, type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { byStart, disjoint } from '#extractors/annotations/spans.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { findPhrases, listMatcher, type PhraseMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 
 /** The earlier kind wins a word that fits two: "Verkauf", "indtægtsbevilling". */
 const kinds = ['income', 'expenditure', 'fee', 'other'] as const;

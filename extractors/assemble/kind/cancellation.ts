@@ -3,13 +3,14 @@
 //   Minutes of the Regular Meeting
 //   The meeting was canceled.          ← above the bare headings of its agenda
 //   1. Roll Call
-import type { Item } from '../../../schemas/record.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { wordCount } from '../../text/characters.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Item } from '#schemas/record.ts';
 import { kindMatchers } from './matchers.ts';
 
 /** Characters at the top that may hold the statement. */

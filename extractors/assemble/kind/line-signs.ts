@@ -3,10 +3,11 @@
 //   2. Roof
 //   To consider three quotes.           ← a task, as in an agenda
 //   Ada will ask the builder.           ← a note, as in minutes
-import type { Item } from '../../../schemas/record.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
+
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Item } from '#schemas/record.ts';
 import { kindMatchers } from './matchers.ts';
 import { isOfMinutes } from './title.ts';
 

@@ -1,10 +1,10 @@
 // Reads the words of a link or the title of a web page, in any language: "Referater 2024", "Agenda, 12 March 2024".
 
-import { lexicons } from '../../languages/languages.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { findDates } from '../../text/dates.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { kindMatchers, type Title } from './matchers.ts';
 import { isOfMinutes } from './title.ts';
 

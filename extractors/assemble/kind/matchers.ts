@@ -1,7 +1,8 @@
 // Compiles the words that tell minutes from papers.
-import type { DocumentKind } from '../../../schemas/record.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 
 /** A `notice` calls a meeting, whereas `agenda` may also head the list of items in minutes. */
 export type Title = DocumentKind | 'notice';

@@ -1,8 +1,9 @@
 // Gives the assembled facts their kind of document.
-import type { DocumentKind } from '../../../schemas/record.ts';
-import { enclosesMinutes } from '../../outline/document/agenda-packet.ts';
-import { isIndexOfMeetings } from '../../outline/kind/index-of-meetings.ts';
-import type { Segmented } from '../../outline/model.ts';
+
+import { enclosesMinutes } from '#extractors/outline/document/agenda-packet.ts';
+import { isIndexOfMeetings } from '#extractors/outline/kind/index-of-meetings.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 import type { SourceNotes } from '../facts.ts';
 import { type Weighed, weighKind } from './weighing.ts';
 

@@ -3,12 +3,18 @@
 //   Harbour Board
 //   Notice of the annual meeting        ← the title
 //   1. Minutes of the last meeting      ← an item, which only mentions minutes
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { findDates } from '../../text/dates.ts';
-import { fold } from '../../text/folding.ts';
-import { withoutLetterSpacing } from '../../text/normalisation.ts';
-import { findPhrases, hasPhrase, type PhraseMatch, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { withoutLetterSpacing } from '#extractors/text/normalisation.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  type PhraseMatch,
+  startsWithPhrase,
+  wholeIn,
+} from '#extractors/text/phrases/matcher.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import { kindMatchers, type Title } from './matchers.ts';
 
 /** Lines that may hold the title. A letterhead and an address can fill most of them. */

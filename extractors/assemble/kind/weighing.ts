@@ -1,15 +1,16 @@
 // Weighs the signs that a meeting was held against those of a paper, such as a notice or a report.
 // It needs only a record's facts and text, so that the catalogue can add the file's name to the same weight.
-import type { Decision, DocumentKind, MinutesRecord } from '../../../schemas/record.ts';
-import { hull } from '../../annotations/spans.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, type Span } from '../../text/span.ts';
+
+import { hull } from '#extractors/annotations/spans.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import type { Decision, DocumentKind, MinutesRecord } from '#schemas/record.ts';
 import { isCancelled } from './cancellation.ts';
 import { lineSigns } from './line-signs.ts';
 import { kindMatchers, type Title } from './matchers.ts';

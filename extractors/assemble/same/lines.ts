@@ -1,5 +1,5 @@
 // Finds the paragraph or table row in which a sum is printed.
-import { crownSign } from '../../text/international.ts';
+import { crownSign } from '#extractors/text/international.ts';
 
 /** Characters. A longer line is prose. */
 const maxCell = 160;

@@ -1,12 +1,13 @@
 // Reads a claim for each sum of a record that may be spent. It needs nothing but the record, so any version of one will do.
-import { isDoubtful } from '../../../schemas/decision.ts';
-import type { Amount, Decision, Item, MinutesRecord } from '../../../schemas/record.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { moneyIn } from '../../parse/amounts/amounts.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { sliceOf } from '../../text/span.ts';
+
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import { isDoubtful } from '#schemas/decision.ts';
+import type { Amount, Decision, Item, MinutesRecord } from '#schemas/record.ts';
 import { detailWords } from '../details/words.ts';
 import { bareClaim, type Claim, type Trait, type Words, without } from './claim.ts';
 import { lineAround } from './lines.ts';

@@ -1,9 +1,10 @@
 // Reads the words of a claim: which of them have content, and which say what a sum is for.
-import { catalogueLists } from '../../../languages/compiled/catalogue.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { catalogueLists } from '#languages/compiled/catalogue.ts';
 import { payeeWords } from '../details/payees/words.ts';
 import { type Words, without } from './claim.ts';
 

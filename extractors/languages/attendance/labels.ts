@@ -2,7 +2,7 @@
 //
 //   Board Members Present:   Til stede:   Referent:   Mødested:
 
-import { partCount } from '../../text/characters.ts';
+import { partCount } from '#extractors/text/characters.ts';
 import {
   candidatePhrases,
   findPhrases,
@@ -12,8 +12,8 @@ import {
   type PhraseMatcher,
   phraseMatcher,
   wholeIn,
-} from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+} from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Lexicon, perLexicon } from '../lexicon.ts';
 import { isPartyName, nameWordsOf } from '../names/name-words.ts';
 import type { ColumnKind, ListOf, ListStatus, Office } from '../word-lists/attendance-words.ts';

@@ -2,10 +2,17 @@
 //
 //   Ashley Holm, Vice President, Director      → vice-chair
 //   In attendance: Mrs E Ek (Chief Executive) → staff
-import type { AttendanceRole } from '../../../schemas/record.ts';
-import { fold } from '../../text/folding.ts';
-import { firstPhrase, hasUnkeyedPhrase, listMatcher, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
+
+import { fold } from '#extractors/text/folding.ts';
+import {
+  firstPhrase,
+  hasUnkeyedPhrase,
+  listMatcher,
+  phraseMatcher,
+  wholeIn,
+} from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import type { AttendanceRole } from '#schemas/record.ts';
 import { type Lexicon, perLexicon } from '../lexicon.ts';
 import type { ListOf, Office } from '../word-lists/attendance-words.ts';
 

@@ -3,9 +3,9 @@
 //   the land known as PART OF MILL LANE CLOSED BY ORDER 77 be sold    a passage
 //   two signs that read "ROAD CLOSED" were bought                     a passage
 //   Case 22/1234 HR CLOSED                                            a marker
-import { fold } from '../../text/folding.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { accessPhrases } from './phrases.ts';
 
 /** So many other words in capitals are a passage even without a sentence around them. */

@@ -3,8 +3,8 @@
 //   7. Restancer (udelades i det referat, der sendes til beboerne)
 //                 ^ omission     ^ copy
 
-import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
+import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
 import { lexicons } from '../languages.ts';
 import { accessPhrases } from './phrases.ts';
 

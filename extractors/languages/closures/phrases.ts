@@ -1,7 +1,7 @@
 // Compiles the access phrases. Those of all languages apply to every document, because a wrongly detected language
 // must not publish closed business. Only the short markers depend on the language.
 
-import { type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { type PhraseMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
 import { fallbackLexicon, lexicons } from '../languages.ts';
 import type { Lexicon } from '../lexicon.ts';
 import type { AccessWords } from '../word-lists/access-words.ts';

@@ -5,9 +5,9 @@
 //   PART II - EXEMPT ITEMS                         closed-part
 //   The press and public were excluded.            closing
 //   The board returned to open session.            reopening
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, type PhraseMatch } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { isInCapitalisedText } from './capitals.ts';
 import { blanked, harmlessIn } from './harmless.ts';
 import { omissionNoteIn } from './omission-notes.ts';

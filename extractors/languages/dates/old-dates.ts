@@ -2,9 +2,9 @@
 //
 //   Aar 1893 Lørdag d. 4' Marts   ·   the fourteenth day of March, A.D. 1893   ·   14. III. 1893   ·   d. 5/4 -45
 
-import { findDates, fullYear, isoDate, type OrdinalDays, type PrintedDate } from '../../text/dates.ts';
-import { romanValue } from '../../text/roman-numerals.ts';
-import { overlaps } from '../../text/span.ts';
+import { findDates, fullYear, isoDate, type OrdinalDays, type PrintedDate } from '#extractors/text/dates.ts';
+import { romanValue } from '#extractors/text/roman-numerals.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import { type Lexicon, perLexicon } from '../lexicon.ts';
 import { anyOf, compoundNumbersOf } from './compound-numbers.ts';
 import { findMonths, type MonthName } from './old-months.ts';

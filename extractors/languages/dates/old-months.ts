@@ -1,8 +1,8 @@
 // Finds the names of months, including the Latin and contracted forms of older minutes.
 //
 //   Julii   ·   7ber   ·   Xbre   ·   Nobr.   ·   Jany
-import { latinMonths, monthEndings, numberedMonths } from '../../text/international.ts';
-import type { Span } from '../../text/span.ts';
+import { latinMonths, monthEndings, numberedMonths } from '#extractors/text/international.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Lexicon, perLexicon } from '../lexicon.ts';
 
 export interface MonthName extends Span {

@@ -2,8 +2,8 @@
 //
 //   Kl. 1700   ·   Kl. 7½ Aften   ·   7 3/4 Uhr   ·   halb acht Uhr   ·   half past seven o'clock in the evening
 
-import type { Span } from '../../text/span.ts';
-import { clock, type PrintedTime } from '../../text/times.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { clock, type PrintedTime } from '#extractors/text/times.ts';
 import { type Lexicon, perLexicon } from '../lexicon.ts';
 import { anyOf, compoundNumbersOf } from './compound-numbers.ts';
 

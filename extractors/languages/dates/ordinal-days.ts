@@ -2,8 +2,8 @@
 //
 //   vigésimo terceiro   ·   twenty-third   ·   drei und zwanzigsten   ·   vingt et unième
 
-import type { OrdinalDays } from '../../text/dates.ts';
-import { withoutAccents } from '../../text/folding.ts';
+import type { OrdinalDays } from '#extractors/text/dates.ts';
+import { withoutAccents } from '#extractors/text/folding.ts';
 import type { Language } from '../language.ts';
 
 type Numerals = readonly (readonly [string, number])[];

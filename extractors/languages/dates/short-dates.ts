@@ -1,7 +1,7 @@
 // Finds dates in the short forms of headers, such as `28/2-22`, `20220228` and `Tuesday 07.03`.
 
-import { fullYear, isoDate, type PrintedDate } from '../../text/dates.ts';
-import { overlaps } from '../../text/span.ts';
+import { fullYear, isoDate, type PrintedDate } from '#extractors/text/dates.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import type { Lexicon } from '../lexicon.ts';
 import { meetingMatchers } from '../matchers/meeting.ts';
 

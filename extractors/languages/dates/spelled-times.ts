@@ -1,8 +1,8 @@
 // Finds times of day that are written in words.
 //
 //   siendo las dieciocho horas y treinta minutos   ·   à vingt heures quarante-cinq   ·   pelas nove horas e meia
-import { type NumberWords, type SpelledNumber, spelledNumbers } from '../../text/number-words.ts';
-import type { PrintedTime } from '../../text/times.ts';
+import { type NumberWords, type SpelledNumber, spelledNumbers } from '#extractors/text/number-words.ts';
+import type { PrintedTime } from '#extractors/text/times.ts';
 
 /** What a language says around the numbers of a time. */
 interface ClockWords {

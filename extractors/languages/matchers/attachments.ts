@@ -1,7 +1,7 @@
 // Compiles the attachment vocabulary of a language into phrase matchers.
 
-import { fold } from '../../text/folding.ts';
-import { type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type PhraseMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
 import { perLexicon } from '../lexicon.ts';
 import type { AttachmentWords } from '../word-lists/attachment-words.ts';
 

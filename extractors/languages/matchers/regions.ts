@@ -1,5 +1,5 @@
 // Compiles the words that show whose text it is into phrase matchers.
-import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
 import { perLexicon } from '../lexicon.ts';
 
 export const regionMatchers = perLexicon(({ language: { regions, attendance, decisions, presence } }) => ({

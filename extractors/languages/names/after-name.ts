@@ -2,9 +2,9 @@
 //
 //   Ann Holm, BA MPA      Bo Ek, Green Party      Ida Lund, K2ABC
 
-import { fold } from '../../text/folding.ts';
-import { degrees } from '../../text/international.ts';
-import { sliceOf } from '../../text/span.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { degrees } from '#extractors/text/international.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { core } from './name-pieces.ts';
 import { areInitialsOf, isCallSign } from './name-shape.ts';
 import { isPartyName, type NameWords } from './name-words.ts';

@@ -1,8 +1,8 @@
 // Assembles people, with their titles, parties and remarks, from the classified pieces of a list.
 
-import { spacePartCount } from '../../text/characters.ts';
-import { fold } from '../../text/folding.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { spacePartCount } from '#extractors/text/characters.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { afterName } from './after-name.ts';
 import { core, type Piece } from './name-pieces.ts';
 import { areInitialsOf, isInitials } from './name-shape.ts';

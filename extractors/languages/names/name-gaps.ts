@@ -1,7 +1,7 @@
 // Tolerates entries that do not parse in a list of names.
 
-import { nameParticles } from '../../text/international.ts';
-import { sliceOf } from '../../text/span.ts';
+import { nameParticles } from '#extractors/text/international.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { ListPart } from './names.ts';
 
 /** Maximum words in an unparsed entry; more is a sentence. */

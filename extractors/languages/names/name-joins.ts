@@ -1,8 +1,8 @@
 // Rejoins names that contain a list separator.
 
-import { nameParticles } from '../../text/international.ts';
-import { isInvertedInitials } from '../../text/name-suffixes.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { nameParticles } from '#extractors/text/international.ts';
+import { isInvertedInitials } from '#extractors/text/name-suffixes.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { core } from './name-pieces.ts';
 import type { Reading } from './reading.ts';
 

@@ -3,10 +3,10 @@
 //   Mr B W Holm (Chairman), Mrs E Ek (Chief Executive) and Mr C Dam
 //   └─────────────────────┘ └──────────────────────────┘     └──────────┘
 
-import { isSpaceAt, isWordAt } from '../../text/characters.ts';
-import { isSuffix, nameTailEnd } from '../../text/name-suffixes.ts';
-import { findPhrases, longestAt } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { isSpaceAt, isWordAt } from '#extractors/text/characters.ts';
+import { isSuffix, nameTailEnd } from '#extractors/text/name-suffixes.ts';
+import { findPhrases, longestAt } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { NameWords } from './name-words.ts';
 
 /** The separator before a piece. A `strong` break always separates people, a comma may not. */

@@ -1,10 +1,10 @@
 // Classifies one piece of a list of people as a name with its titles, a title, a party, a remark or other text.
 
-import { partCount } from '../../text/characters.ts';
-import { degrees, nameParticles } from '../../text/international.ts';
-import { firstPhrase, longestAt, openingOf, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { noKeys, type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { partCount } from '#extractors/text/characters.ts';
+import { degrees, nameParticles } from '#extractors/text/international.ts';
+import { firstPhrase, longestAt, openingOf, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { noKeys, type WordKeys, wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { afterHouseNumber, type Piece } from './name-pieces.ts';
 import { isCallSign, isInitial, isInitials, isRemainder, isTooBare, nameLength, wordsIn } from './name-shape.ts';
 import { applicableWords, type ListWords, lastStop, type NameWords } from './name-words.ts';

@@ -1,8 +1,8 @@
 // Counts how many leading words of a line look like a person's name.
 
-import { hasWord, nonSpaceRuns } from '../../text/characters.ts';
-import { ambiguousGivenNames, invertedParticles, nameParticles, nameSuffixes } from '../../text/international.ts';
-import type { Span } from '../../text/span.ts';
+import { hasWord, nonSpaceRuns } from '#extractors/text/characters.ts';
+import { ambiguousGivenNames, invertedParticles, nameParticles, nameSuffixes } from '#extractors/text/international.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { NameWords } from './name-words.ts';
 
 /** Longer runs of capitalised words, not counting particles, are headings or institutions. */

@@ -1,8 +1,14 @@
 // Compiles the word lists that distinguish titles, honours and groups from names.
-import { nameParticles } from '../../text/international.ts';
-import { findPhrases, hasUnkeyedPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { PhraseIndex } from '../../text/phrases/phrase-index.ts';
-import type { WordKeys } from '../../text/phrases/word-keys.ts';
+import { nameParticles } from '#extractors/text/international.ts';
+import {
+  findPhrases,
+  hasUnkeyedPhrase,
+  listMatcher,
+  type PhraseMatcher,
+  wholeIn,
+} from '#extractors/text/phrases/matcher.ts';
+import { PhraseIndex } from '#extractors/text/phrases/phrase-index.ts';
+import type { WordKeys } from '#extractors/text/phrases/word-keys.ts';
 import { perLexicon } from '../lexicon.ts';
 
 export interface NameWords extends NameMatchers {

@@ -2,10 +2,10 @@
 //
 //   Mr B C Holm, OBE (Chairman); HANSEN, Peter (A); Lori Dam – representing Acme, alternate for Bo Ek
 
-import { fold } from '../../text/folding.ts';
-import { nameSuffixes } from '../../text/international.ts';
-import { isInvertedInitials, isSuffix } from '../../text/name-suffixes.ts';
-import { type Span, spanKey } from '../../text/span.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameSuffixes } from '#extractors/text/international.ts';
+import { isInvertedInitials, isSuffix } from '#extractors/text/name-suffixes.ts';
+import { type Span, spanKey } from '#extractors/text/span.ts';
 import { type Lexicon, perLexicon } from '../lexicon.ts';
 import { type Draft, draftsOf } from './name-drafts.ts';
 import { withWholeNames } from './name-joins.ts';

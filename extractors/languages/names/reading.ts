@@ -1,5 +1,5 @@
 // What a piece of a list of people can be read as.
-import type { Span } from '../../text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Piece } from './name-pieces.ts';
 
 type BareKind =

@@ -1,8 +1,8 @@
 // Finds the start of the organisation that a person represents.
 
-import { longestAt } from '../../text/phrases/matcher.ts';
-import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { longestAt } from '#extractors/text/phrases/matcher.ts';
+import type { WordKeys } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { NameWords } from './name-words.ts';
 
 /**

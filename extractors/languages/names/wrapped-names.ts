@@ -2,7 +2,7 @@
 //
 //   Present: Ann Holm, Bo Ek, Cora          Ann Holm
 //   Tennant, Dev Marlow                     Bo Ek
-import type { Span } from '../../text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Characters. A shorter line had room for more words, so it was ended on purpose. */
 const minFullLine = 50;

@@ -1,6 +1,6 @@
 // The schema of attendance.yaml: attendance lists, offices, substitutes, arrivals and departures.
 import * as z from 'zod';
-import { attendanceRole } from '../../../schemas/meeting.ts';
+import { attendanceRole } from '#schemas/meeting.ts';
 import { pairRows, phrases, phrasesWithSlot, rows } from './list-schemas.ts';
 
 /** The status that a label gives. `same` is for a group within a list, which keeps the list's status. */

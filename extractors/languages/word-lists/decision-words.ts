@@ -1,6 +1,6 @@
 // The schema of decisions.yaml: decisions, their outcomes and their amounts.
 import * as z from 'zod';
-import { outcome } from '../../../schemas/decision.ts';
+import { outcome } from '#schemas/decision.ts';
 import { numbers, phrases, rows } from './list-schemas.ts';
 
 export type Outcome = z.infer<typeof outcome>;

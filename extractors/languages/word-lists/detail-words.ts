@@ -1,6 +1,6 @@
 // The schema of details.yaml: the details of a decision. They locate no decision. The tagger sees those about money and elections.
 import * as z from 'zod';
-import { amountKind } from '../../../schemas/decision.ts';
+import { amountKind } from '#schemas/decision.ts';
 import { phrases } from './list-schemas.ts';
 
 export const detailWords = z.strictObject({

@@ -1,7 +1,7 @@
 // The schema of items.yaml: item headings and contents lists.
 import * as z from 'zod';
-import { itemClassification } from '../../../schemas/item.ts';
-import { documentKind } from '../../../schemas/record.ts';
+import { itemClassification } from '#schemas/item.ts';
+import { documentKind } from '#schemas/record.ts';
 import { phrases, rows } from './list-schemas.ts';
 
 export const itemWords = z.strictObject({

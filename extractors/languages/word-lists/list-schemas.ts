@@ -1,6 +1,6 @@
 // The kinds of list that the language files are made of. Their format is described in languages/README.md.
 import * as z from 'zod';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
 
 const entry = z
   .string({ error: ({ input }) => `${JSON.stringify(input)} is not text; put the entry in quotes` })

@@ -1,7 +1,7 @@
 // The schema of meeting.yaml: the header of the minutes: who met, when and where.
 import * as z from 'zod';
-import { meeting } from '../../../schemas/meeting.ts';
-import { approvalStatus } from '../../../schemas/record.ts';
+import { meeting } from '#schemas/meeting.ts';
+import { approvalStatus } from '#schemas/record.ts';
 import { phrases, rows, words } from './list-schemas.ts';
 
 /** What a label of the header block announces; `other` labels only end the value before them. */

@@ -1,6 +1,6 @@
 // The schema of privacy.yaml: notes about what readers do not get, and sensitive subjects. They are no features of the tagger.
 import * as z from 'zod';
-import { personalSubject } from '../../../schemas/edits/masks.ts';
+import { personalSubject } from '#schemas/edits/masks.ts';
 import { phrases, rows, words } from './list-schemas.ts';
 
 export const privacyWords = z.strictObject({

@@ -1,6 +1,6 @@
 // The schema of sections.yaml: the labels of sections within an item.
 import * as z from 'zod';
-import { sectionRole } from '../../../schemas/item.ts';
+import { sectionRole } from '#schemas/item.ts';
 import { rows } from './list-schemas.ts';
 
 export const sectionWords = z.strictObject({

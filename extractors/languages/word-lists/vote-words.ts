@@ -1,6 +1,6 @@
 // The schema of votes.yaml: motions, movers, tallies, results and ballots.
 import * as z from 'zod';
-import { ballotOption, vote, voteMethod } from '../../../schemas/decision.ts';
+import { ballotOption, vote, voteMethod } from '#schemas/decision.ts';
 import { phrases, rows } from './list-schemas.ts';
 
 const voteResult = vote.shape.result.unwrap();

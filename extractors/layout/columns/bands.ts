@@ -1,6 +1,7 @@
 // The areas of a page that are set in columns of print. Meetings that share such a page are cut and read by them.
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { runsOf } from '../../text/runs.ts';
+
+import { runsOf } from '#extractors/text/runs.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { sizeOf } from '../lines.ts';
 import type { ColumnBand } from '../model.ts';
 import type { PrintPart } from './print-columns.ts';

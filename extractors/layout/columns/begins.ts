@@ -1,5 +1,5 @@
 // Words → the places at which they begin: where many do, a column or the text has its edge.
-import type { Word } from '../../../schemas/pages.ts';
+import type { Word } from '#schemas/pages.ts';
 
 /** The counts grow for a wider page. */
 const usualWidthPt = 850;

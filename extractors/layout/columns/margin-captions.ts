@@ -11,8 +11,8 @@
 //   § 5             The board heard the manager's report
 //   Rents in 2032   and agreed to it.                         ← or have numbers
 
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { runsOf } from '../../text/runs.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { extentOf, rowsBy, wordsOfLines } from '../geometry/measures.ts';
 import { lineOf } from '../lines.ts';
 import { type Line, right } from '../model.ts';

@@ -3,7 +3,7 @@
 //   The council agreed to ask three firms for
 //   estimates, and to accept the lowest if it     AH/BE    →    The council agreed … the budget. / AH/BE
 //   is within the budget.
-import { runsOf } from '../../text/runs.ts';
+import { runsOf } from '#extractors/text/runs.ts';
 import { endsSentence, isProse, opensEntry } from '../line-measures.ts';
 import { type Block, type Line, right } from '../model.ts';
 import type { Row } from '../rows.ts';

@@ -2,7 +2,7 @@
 //
 //   The council resolved to have the roof repaired in the autumn  GR
 //   term, and to close the stage until then.
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { extentOf, gapsOf, wordsOfLines } from '../geometry/measures.ts';
 import { lineOf } from '../lines.ts';
 import { type Line, right } from '../model.ts';

@@ -3,11 +3,11 @@
 //   2. Forslag om tagterrasse      2. Proposal for a roof terrace
 //   Forslaget blev forkastet.      The proposal was rejected.
 
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { detectLanguage } from '../../languages/detection.ts';
-import { lexicons } from '../../languages/languages.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
+import { detectLanguage } from '#extractors/languages/detection.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { extentOf, rowsBy } from '../geometry/measures.ts';
 import { sizeOf } from '../lines.ts';
 import { type Furniture, right } from '../model.ts';

@@ -5,7 +5,7 @@
 //   The board met in      MINUTES             ← columns of one width, full of lines, and nothing crosses between
 //   the court house …     Moved by Ek, …
 
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { extentOf, rowsBy, rulesAcross } from '../geometry/measures.ts';
 import { bodySize } from '../geometry/watermarks.ts';
 import { baselineOf, sizeOf } from '../lines.ts';

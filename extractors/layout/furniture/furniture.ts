@@ -4,7 +4,7 @@
 //   … text …
 //             2                   ← counts with the pages
 
-import { romanValue } from '../../text/roman-numerals.ts';
+import { romanValue } from '#extractors/text/roman-numerals.ts';
 import type { FurnitureKind, Line } from '../model.ts';
 import type { Row } from '../rows.ts';
 import { layoutThresholds as t } from '../thresholds.ts';

@@ -2,7 +2,7 @@
 //
 //   ----Item 2 – Report of the chair.------------------    ← nothing can be written in afterwards
 //   ----The chair told of the works.-------------------
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { lineOf } from '../lines.ts';
 import type { Block, Line } from '../model.ts';
 

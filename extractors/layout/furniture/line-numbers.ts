@@ -4,7 +4,7 @@
 //   2 │                                       ← blank lines are counted as well
 //   3 │ The minutes were approved, and the
 //   4 │ chair thanked all who had come.       ← no entry of a list begins so
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { sizeOf } from '../lines.ts';
 import { right } from '../model.ts';
 import { lineNumberThresholds as t } from '../thresholds.ts';

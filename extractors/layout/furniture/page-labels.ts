@@ -2,7 +2,7 @@
 //
 //                           2 | Page      ← names its own page
 //   Board of Directors, 9 January         ← below the page number
-import { lexicons } from '../../languages/languages.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
 import { mostCommon } from '../lines.ts';
 import type { FurnitureKind, Line } from '../model.ts';
 import type { Row } from '../rows.ts';

@@ -1,6 +1,6 @@
 // A line at a page's edge → the key under which it is the same line on every page, and how near two such lines are.
 import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
-import { skeletonOf, withDigits } from '../../text/look-alikes.ts';
+import { skeletonOf, withDigits } from '#extractors/text/look-alikes.ts';
 import type { Line } from '../model.ts';
 import { scanHeaderThresholds } from '../scans/thresholds.ts';
 import { layoutThresholds as t } from '../thresholds.ts';

@@ -6,7 +6,7 @@
 //   Convened     │
 //   5 June       │ Vote: unanimous            ← rows of both sides do not match; pages repeat what stands there
 
-import type { PageModel, Rule, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Rule, Word } from '#schemas/pages.ts';
 import { beginsOf, crowded } from '../columns/begins.ts';
 import { extentOf, rowsBy, rulesAcross, wordsOfLines } from '../geometry/measures.ts';
 import { baselineOf, lineOf, sizeOf } from '../lines.ts';

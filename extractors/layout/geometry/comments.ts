@@ -2,8 +2,9 @@
 //
 //   The grant was refused. ┄┄┄┄┄┄┄┄┄┄ Commented [KB1]: Was it not
 //                                     approved? Ask Martin.
-import type { Area, PageModel, Rule, Word } from '../../../schemas/pages.ts';
-import { lexicons } from '../../languages/languages.ts';
+
+import { lexicons } from '#extractors/languages/languages.ts';
+import type { Area, PageModel, Rule, Word } from '#schemas/pages.ts';
 import { sizeOf } from '../lines.ts';
 import { type Furniture, right } from '../model.ts';
 import { rowsOf } from '../rows.ts';

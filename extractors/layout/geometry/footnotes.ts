@@ -3,7 +3,7 @@
 //   Motion carried 5-1³.
 //   ──────────
 //   ³ By show of hands.
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { sizeOf } from '../lines.ts';
 import type { Line } from '../model.ts';
 import { type Row, rowsOf } from '../rows.ts';

@@ -1,6 +1,7 @@
 // Converts PDF pages to logical pages, which are upright and single, and maps positions back to the PDF.
-import type { Box, PageModel } from '../../../schemas/pages.ts';
-import { readWords } from '../../judgement/scan-layer.ts';
+
+import { readWords } from '#extractors/judgement/scan-layer.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import { slopeOf } from '../level.ts';
 import { type Layout, type PageOrigin, round } from '../model.ts';
 import { isInMargin, quarterTurn, turnedBox, turnedPage, uprightTurn } from './rotation.ts';

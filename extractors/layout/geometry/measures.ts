@@ -1,6 +1,7 @@
 // Measures of words, lines and printed rules that several parts of layout share.
-import type { Rule, Word } from '../../../schemas/pages.ts';
-import { runsOf } from '../../text/runs.ts';
+
+import { runsOf } from '#extractors/text/runs.ts';
+import type { Rule, Word } from '#schemas/pages.ts';
 import { type Line, right } from '../model.ts';
 import { layoutThresholds as t } from '../thresholds.ts';
 

@@ -1,5 +1,5 @@
 // Separates watermarks, comments, footnotes and struck-through text from the body. They are kept as furniture.
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { lineOf } from '../lines.ts';
 import { type Block, type Furniture, firstLine, type Line, lastLine, type PlacedWord } from '../model.ts';
 import { rowsOf } from '../rows.ts';

@@ -1,5 +1,5 @@
 // Rotates a page model by quarter turns, and detects text pages that are displayed sideways or upside down.
-import type { Box, PageModel, Rule, Word } from '../../../schemas/pages.ts';
+import type { Box, PageModel, Rule, Word } from '#schemas/pages.ts';
 import { round } from '../model.ts';
 import { rotationThresholds as t } from './thresholds.ts';
 

@@ -1,5 +1,5 @@
 // Restores the size of pages that were reduced for two-up printing, since many layout thresholds are in points.
-import type { Box, PageModel } from '../../../schemas/pages.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import { mostCommon } from '../lines.ts';
 import { round } from '../model.ts';
 import { bodySize } from './watermarks.ts';

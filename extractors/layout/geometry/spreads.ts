@@ -3,8 +3,9 @@
 //   61. Minutes      ┊  63. Speed sign      ← nothing crosses the gutter
 //   62. Bus shelter  ┊  Residents asked …
 //         112        ┊        113
-import type { Box, PageModel, Word } from '../../../schemas/pages.ts';
-import { readWords } from '../../judgement/scan-layer.ts';
+
+import { readWords } from '#extractors/judgement/scan-layer.ts';
+import type { Box, PageModel, Word } from '#schemas/pages.ts';
 import { sizeOf } from '../lines.ts';
 import { enclosing, right, round } from '../model.ts';
 import { type Row, rowsOf } from '../rows.ts';

@@ -1,6 +1,7 @@
 // Finds watermarks and stamps: diagonal text, and large text that is pale, lies across the body or states a status.
-import type { PageModel, TextStyle, Word } from '../../../schemas/pages.ts';
-import { watermarkStatus } from '../../languages/watermark-status.ts';
+
+import { watermarkStatus } from '#extractors/languages/watermark-status.ts';
+import type { PageModel, TextStyle, Word } from '#schemas/pages.ts';
 import { mostCommon, sizeOf } from '../lines.ts';
 import { right } from '../model.ts';
 import { watermarkThresholds as t } from './thresholds.ts';

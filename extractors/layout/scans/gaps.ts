@@ -3,8 +3,9 @@
 //   The treasurer reported that the roof had been
 //   repaired.      The bill      paid in May, and      ← no other row has these gaps
 //   the tenants have been told.
-import type { PageModel } from '../../../schemas/pages.ts';
-import { runsOf } from '../../text/runs.ts';
+
+import { runsOf } from '#extractors/text/runs.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { hasVerticalRule, wordsOfLines } from '../geometry/measures.ts';
 import { isProse } from '../line-measures.ts';
 import { lineOf } from '../lines.ts';

@@ -2,7 +2,7 @@
 //
 //   M i n u t e s   w e r e   r e a d      ← the typescript
 //   Minutes         were      read         ← its layer, whose gaps look like those of a table
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { round } from '../model.ts';
 import { advancesOf, isScan, median, recognisedLines, typedPitch } from './scan.ts';
 import { scanThresholds as t } from './thresholds.ts';

@@ -1,10 +1,11 @@
 // Tells which pages are scans of type, and measures the pitch of their letters.
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { picturesOf } from '../../judgement/pictures.ts';
-import { readWords } from '../../judgement/scan-layer.ts';
-import { judgementThresholds } from '../../judgement/thresholds.ts';
-import { memoised } from '../../text/memoised.ts';
-import { runsOf } from '../../text/runs.ts';
+
+import { picturesOf } from '#extractors/judgement/pictures.ts';
+import { readWords } from '#extractors/judgement/scan-layer.ts';
+import { judgementThresholds } from '#extractors/judgement/thresholds.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { scanThresholds as t } from './thresholds.ts';
 
 /** Most words of the page were read by OCR, ours or a library's. Transcriptions and repaired text PDFs are not scans. */

@@ -1,5 +1,5 @@
 // Finds the specks, holes and margin lines of a scan that were read as characters. They would become cells and paragraphs.
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { sizeOf } from '../lines.ts';
 import { right } from '../model.ts';
 import { isScan } from './scan.ts';

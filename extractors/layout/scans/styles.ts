@@ -1,5 +1,5 @@
 // Corrects the font styles of scanned words, which OCR only estimates.
-import type { PageModel, Rule, TextStyle, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Rule, TextStyle, Word } from '#schemas/pages.ts';
 import { bodySize } from '../geometry/watermarks.ts';
 import { sizeOf } from '../lines.ts';
 import { right, typewriterFont } from '../model.ts';

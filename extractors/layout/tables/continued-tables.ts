@@ -5,8 +5,9 @@
 //   ────────── page break ──────────
 //   Name       Present   Absent      ← a repeated header becomes furniture
 //   Bo Ek                  x         ← keeps its page and boxes, and joins the rows above
-import type { PageModel, Rule } from '../../../schemas/pages.ts';
-import { lexicons } from '../../languages/languages.ts';
+
+import { lexicons } from '#extractors/languages/languages.ts';
+import type { PageModel, Rule } from '#schemas/pages.ts';
 import type { PrintPart } from '../columns/print-columns.ts';
 import { type FurnitureKind, type Line, right } from '../model.ts';
 import { parallelRun, type Run } from '../regions.ts';

@@ -2,7 +2,7 @@
 //
 //   Cheque    Amount Payee               ← two heads that are read as one line
 //   200431    £215.00   Fernleigh Audit
-import type { PageModel } from '../../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { type Column, columnsOfLines } from '../columns/columns.ts';
 import { gapsOf, wordsOfLines } from '../geometry/measures.ts';
 import { lineOf } from '../lines.ts';

@@ -1,5 +1,5 @@
 // Rows of lines in columns → rows of a table: lines of one cell joined, by empty first cells and by the printed lines between.
-import type { PageModel, Rule } from '../../../schemas/pages.ts';
+import type { PageModel, Rule } from '#schemas/pages.ts';
 import { hasVerticalRule } from '../geometry/measures.ts';
 import { type Line, right } from '../model.ts';
 import type { Row } from '../rows.ts';

@@ -1,6 +1,6 @@
 // The tables, rows, cells and columns that the blocks of a layout form. A cell can have several blocks, one per paragraph.
-import { memoised } from '../../text/memoised.ts';
-import type { Span } from '../../text/span.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Block, type Layout, type Line, right } from '../model.ts';
 import type { Extent } from './column-headers.ts';
 

@@ -3,7 +3,7 @@
 //   4.  RES.2031.0  Naming the lane behind the          A new roof is wanted for
 //       12          old dairy                   Scouts  the hut, which has leaked   Approved.
 //                                                       since the storm.
-import type { PageModel, Word } from '../../../schemas/pages.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { columnsOfLines, gridOf, readsByColumn } from '../columns/columns.ts';
 import { extentOf, hasVerticalRule, wordsOfLines } from '../geometry/measures.ts';
 import { lineOf } from '../lines.ts';

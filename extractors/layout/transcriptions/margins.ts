@@ -3,12 +3,13 @@
 //   Roof      │ The barn lets in the rain.     ← a heading stands where a paragraph begins
 //   nr. 329.  │ § 2.                           ← a register's number is a note, an item's number stays in the text
 //   Done      │ It is to be repaired.
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { lexicons } from '../../languages/languages.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { runsOf } from '../../text/runs.ts';
+
+import { lexicons } from '#extractors/languages/languages.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { lowMedian } from '../line-measures.ts';
 import { enclosing, type Line, right } from '../model.ts';
 import { rowsOf } from '../rows.ts';

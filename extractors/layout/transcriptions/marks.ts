@@ -2,9 +2,10 @@
 //
 //   9ᵗʰ Mar[ch]   be <del>refused</del> granted   Maͤrz   re ¬        [page 2]
 //   9th March     be granted                      März   re¬
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { readWords } from '../../judgement/scan-layer.ts';
-import { ignoredMarks, notations, notSupplied } from '../../languages/notations.ts';
+
+import { readWords } from '#extractors/judgement/scan-layer.ts';
+import { ignoredMarks, notations, notSupplied } from '#extractors/languages/notations.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import { type MarkedWord, right, round } from '../model.ts';
 
 const raisedLetters = /[\u02B0-\u02B8\u02E1-\u02E3\u1D2C-\u1DBF\u2071\u207F]/gu;

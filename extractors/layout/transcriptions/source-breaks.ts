@@ -3,9 +3,10 @@
 //   Das Gesuch wird abge-      ← short, and yet the word goes on
 //   Seite 48                   ← a page of the original, not of this document
 //   lehnt.
-import type { PageModel, ReadDocument } from '../../../schemas/pages.ts';
-import { lexicons } from '../../languages/languages.ts';
-import { doubtfulPageLine, pageLine } from '../../languages/notations.ts';
+
+import { lexicons } from '#extractors/languages/languages.ts';
+import { doubtfulPageLine, pageLine } from '#extractors/languages/notations.ts';
+import type { PageModel, ReadDocument } from '#schemas/pages.ts';
 import type { Block, Line } from '../model.ts';
 import { endsBroken } from '../word-breaks.ts';
 import { endsOpen, endsSentence } from './transcriptions.ts';

@@ -3,11 +3,12 @@
 //   ┌ 1 ─────┐ ┌ 3 ─────┐      a region that starts above the end of the one before it starts a column
 //   └────────┘ │        │
 //   ┌ 2 ─────┐ └────────┘
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { lexicons } from '../../languages/languages.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+
+import { lexicons } from '#extractors/languages/languages.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { listMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
 import type { PrintPart } from '../columns/print-columns.ts';
 import { enclosing, right } from '../model.ts';
 import type { Inset } from './margins.ts';

@@ -1,6 +1,6 @@
 // Lines of one column or cell of a transcription → paragraphs: runs of lines that look alike, split by their words.
 
-import { runsOf } from '../../text/runs.ts';
+import { runsOf } from '#extractors/text/runs.ts';
 import { isFilledUp, opensFilled } from '../furniture/line-fillers.ts';
 import { lowMedian, usualPitch } from '../line-measures.ts';
 import type { Line } from '../model.ts';

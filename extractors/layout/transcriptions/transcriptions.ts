@@ -4,7 +4,7 @@
 //   4. Application from the              ← far from full, and yet it goes on
 //   Rifle Club for a grant.
 //   Refused.
-import { lexicons } from '../../languages/languages.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
 import { type Line, right } from '../model.ts';
 import { endsBroken } from '../word-breaks.ts';
 import { transcriptionThresholds as t } from './transcription-thresholds.ts';

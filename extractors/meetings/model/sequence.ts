@@ -1,5 +1,5 @@
 // Chooses the openings of a file together: they resemble each other, follow the same signatures, and their dates mostly rise.
-import { diceCoefficient } from '../../text/similarity.ts';
+import { diceCoefficient } from '#extractors/text/similarity.ts';
 import { printedPageNumber } from '../cues.ts';
 import type { RowText } from '../rows.ts';
 import { bucketOf, type Feature, featureOf, probabilityOf, scoreOf, type Weights, withPairs } from './linear.ts';

@@ -5,11 +5,11 @@
 //   2. Regnskab                ← agenda entry
 //   1. Valg af dirigent        ← the item
 //   A. Holm blev valgt.
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Block, Layout } from '../../layout/model.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { overlapCoefficient } from '../../text/similarity.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Block, Layout } from '#extractors/layout/model.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { overlapCoefficient } from '#extractors/text/similarity.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 

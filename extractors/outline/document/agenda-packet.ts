@@ -1,6 +1,6 @@
 // Turns the minutes that an agenda encloses into furniture, so that no source takes their facts for the coming meeting's.
-import { type Furniture, firstLine, type Layout, type Line } from '../../layout/model.ts';
-import { enclosedMinutes } from '../../meetings/boundaries.ts';
+import { type Furniture, firstLine, type Layout, type Line } from '#extractors/layout/model.ts';
+import { enclosedMinutes } from '#extractors/meetings/boundaries.ts';
 
 /** The text and its offsets stay; the body ends earlier. */
 export function withoutEnclosedMinutes(layout: Layout): Layout {

@@ -4,12 +4,12 @@
 //   ───────────────────────────── next page
 //   Annex I                              ← the appendix starts here
 //   BUDGET FOR 2005
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import { type Block, firstLine, type Layout } from '#extractors/layout/model.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
 import { isStyled, styleSimilarity } from '../numbering/chain.ts';

@@ -4,12 +4,12 @@
 //   ───────────────────────────── next page
 //   Report of the harbour master      ← the appendix starts here
 //   1 The mole
-import { perLexicon } from '../../languages/lexicon.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import { wordCount } from '../../text/characters.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { sliceOf } from '../../text/span.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import type { SourceText } from '../model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';

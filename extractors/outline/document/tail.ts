@@ -1,7 +1,7 @@
 // Finds where the meeting ends in the text: signatures, certificates and appendices.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type Block, firstLine, type Layout } from '#extractors/layout/model.ts';
+import { hasPhrase, listMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
 import type { SourceText } from '../model.ts';
 import { hasDecisionCue } from '../outline/decision-cues.ts';
 import { sectionLabel } from '../sections/labels.ts';

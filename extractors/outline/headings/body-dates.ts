@@ -4,12 +4,12 @@
 //   Recommended.
 //   REGIONAL COUNCIL, 25 FEBRUARY 2014:
 //   Adopted.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { bodyNames } from '../../languages/matchers/meeting.ts';
-import type { Block, Layout } from '../../layout/model.ts';
-import { hasWord } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
-import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { bodyNames } from '#extractors/languages/matchers/meeting.ts';
+import type { Block, Layout } from '#extractors/layout/model.ts';
+import { hasWord } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { findPhrases, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import type { SourceText } from '../model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 

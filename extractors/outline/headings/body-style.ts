@@ -1,5 +1,5 @@
 // Measures the font style of the body text, against which headings are detected.
-import type { Layout, Line } from '../../layout/model.ts';
+import type { Layout, Line } from '#extractors/layout/model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import type { BodyStyle } from './heading.ts';
 

@@ -1,6 +1,6 @@
 // Finds and scores item heading candidates.
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
 import {
   type Block,
   firstLine,
@@ -9,11 +9,11 @@ import {
   lastLine,
   type PrintColumn,
   sameRow,
-} from '../../layout/model.ts';
-import { type NumberMark, numberMark } from '../../layout/number-marks.ts';
-import { casedLetters } from '../../text/characters.ts';
-import { phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+} from '#extractors/layout/model.ts';
+import { type NumberMark, numberMark } from '#extractors/layout/number-marks.ts';
+import { casedLetters } from '#extractors/text/characters.ts';
+import { phraseMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { misreadRoman, withMarkRepaired } from '../numbering/ocr-alternatives.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 import { isSentenceTitle } from '../titles/sentence-titles.ts';

@@ -1,8 +1,8 @@
 // Detects labels of the meeting header that resemble headings: date, location, attendance, office or agenda.
 //
 //   Mødested: Byrådssalen      Referent: A. Holm      Present      Agenda
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { phraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
 
 const labels = perLexicon(({ language: { meeting, attendance, items } }: Lexicon) =>
   phraseMatcher([

@@ -1,9 +1,9 @@
 // Scores how likely a candidate is to be an item heading.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { partCount, spacePartCount } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
-import { listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type Block, firstLine, type Layout } from '#extractors/layout/model.ts';
+import { partCount, spacePartCount } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { listMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
 import { isAloneInRow } from '../tables/lone-cells.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
 import { resultMatcher } from '../titles/results.ts';

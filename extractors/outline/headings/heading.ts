@@ -1,8 +1,8 @@
 // Defines heading candidates: number marker, title, font style and score.
-import type { Line } from '../../layout/model.ts';
-import type { NumberMark } from '../../layout/number-marks.ts';
-import { letterCount, nonSpaceCount } from '../../text/characters.ts';
-import type { Span } from '../../text/span.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import type { NumberMark } from '#extractors/layout/number-marks.ts';
+import { letterCount, nonSpaceCount } from '#extractors/text/characters.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { SourceText } from '../model.ts';
 
 /** The font style of a heading, shared by headings of one level. */

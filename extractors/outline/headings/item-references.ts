@@ -3,8 +3,8 @@
 //   Decision
 //   Agenda item 3: The harbour                             ← repeats the heading above
 //   Part 2 – closed session                                ← a divider
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { findPhrases, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { recurs } from '../document/agenda-entries.ts';
 import type { SourceText } from '../model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';

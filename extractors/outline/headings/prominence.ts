@@ -1,5 +1,5 @@
 // Compares the type of two lines: an item's heading outranks its section labels, and those outrank the text.
-import type { Line } from '../../layout/model.ts';
+import type { Line } from '#extractors/layout/model.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /** 1 if the first line stands out more, -1 if less, else 0. Size counts before bold, and bold before underlining. */

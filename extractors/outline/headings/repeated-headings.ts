@@ -2,8 +2,8 @@
 //
 //   GRANTED          Mr. Holm: I move …      Attachments
 //   GRANTED          Mrs. Lund: Seconded.    1. Letter from the school
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Layout } from '../../layout/model.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Layout } from '#extractors/layout/model.ts';
 import { isAppendixTitle } from '../document/appendices.ts';
 import { styleSimilarity } from '../numbering/chain.ts';
 import { sectionLabel } from '../sections/labels.ts';

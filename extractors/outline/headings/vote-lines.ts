@@ -4,9 +4,9 @@
 //   ABSTENTIONS ⇥ 2 (Ek ; Holm)
 //   Motion Carried Unanimously, By All Members Present      MOTION CARRIED (3 to 2)
 //   Point 2 carried unanimously.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { BallotOption } from '../../languages/word-lists/vote-words.ts';
-import { longestAt, type PhraseMatcher, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { BallotOption } from '#extractors/languages/word-lists/vote-words.ts';
+import { longestAt, type PhraseMatcher, phraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import type { Candidate } from './heading.ts';
 
 const matchers = perLexicon(({ language: { votes } }: Lexicon) => ({

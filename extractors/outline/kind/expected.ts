@@ -1,10 +1,11 @@
 // Guesses the kind of a document from its outline, so that the rules propose no decisions in an agenda.
 // The kind of the record is weighed later, when the facts are known.
-import type { DocumentKind } from '../../../schemas/record.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { withoutLetterSpacing } from '../../text/normalisation.ts';
-import { findPhrases, listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { withoutLetterSpacing } from '#extractors/text/normalisation.ts';
+import { findPhrases, listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { DocumentKind } from '#schemas/record.ts';
 import { enclosesMinutes } from '../document/agenda-packet.ts';
 import type { ItemSegment, SourceText } from '../model.ts';
 import type { PreparedText } from '../prepared-text.ts';

@@ -1,7 +1,7 @@
 // Recognises a document that only lists meetings.
-import { findDates } from '../../text/dates.ts';
-import { fold } from '../../text/folding.ts';
-import { memoised } from '../../text/memoised.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { memoised } from '#extractors/text/memoised.ts';
 import type { SourceText } from '../model.ts';
 import { listsAttendees } from './expected.ts';
 

@@ -7,7 +7,7 @@
 //   3. Date         ← the next number, but it may be the appendix's third clause
 //   3. Swings       ← the next number, and no clause
 //   5. Close        ← a higher number
-import type { NumberMark } from '../../layout/number-marks.ts';
+import type { NumberMark } from '#extractors/layout/number-marks.ts';
 
 export interface Numbered {
   readonly mark: NumberMark | null;

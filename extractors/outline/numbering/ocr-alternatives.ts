@@ -6,8 +6,8 @@
 //   398 Minutes             ← "39 §", on OCR pages, where 408, 418 … follow
 //   i. Election of a chair  ← "1."
 //   2. Accounts
-import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import type { NumberMark } from '../../layout/number-marks.ts';
+import { type Block, firstLine, type Layout } from '#extractors/layout/model.ts';
+import type { NumberMark } from '#extractors/layout/number-marks.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { headingPoints as points, segmentThresholds as t } from '../thresholds.ts';
 

@@ -1,8 +1,8 @@
 // Finds the blocks that report a decision, motion or vote: what an outline has to account for.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Block } from '../../layout/model.ts';
-import { hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import { hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
 import type { SourceText } from '../model.ts';
 import { sectionLabel } from '../sections/labels.ts';
 

@@ -4,8 +4,9 @@
 //   Recommendation
 //   a. Traffic
 //   b. Water supply
-import type { SectionRole } from '../../../schemas/record.ts';
-import { type Block, firstLine, type Line } from '../../layout/model.ts';
+
+import { type Block, firstLine, type Line } from '#extractors/layout/model.ts';
+import type { SectionRole } from '#schemas/record.ts';
 import type { Candidate, OutlineInput } from '../headings/heading.ts';
 import { compareProminence } from '../headings/prominence.ts';
 import type { SourceText } from '../model.ts';

@@ -4,10 +4,10 @@
 //   CLOSED AGENDA
 //   1-22-74-11-24              ← number of the case below
 //   8. The site of the ambulances
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { bodyNames } from '../../languages/matchers/meeting.ts';
-import { type Block, type Layout, sameRow } from '../../layout/model.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { bodyNames } from '#extractors/languages/matchers/meeting.ts';
+import { type Block, type Layout, sameRow } from '#extractors/layout/model.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
 import type { Heading } from '../headings/heading.ts';
 import { namesSession } from '../headings/item-references.ts';
 import { segmentThresholds as t } from '../thresholds.ts';

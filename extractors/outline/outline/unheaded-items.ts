@@ -3,14 +3,14 @@
 //   Punkter til behandling          The agenda was approved after motion by Holm.
 //   Åben sag                        Public comments were heard.
 //   Sagsfremstilling
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout, lastLine, sameRow } from '../../layout/model.ts';
-import { partCount } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
-import { hasPhrase, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type Block, firstLine, type Layout, lastLine, sameRow } from '#extractors/layout/model.ts';
+import { partCount } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { hasPhrase, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { headsPeople } from '../headings/header-labels.ts';
 import type { ItemSegment, SourceText } from '../model.ts';
 import { sectionLabel } from '../sections/labels.ts';

@@ -1,6 +1,6 @@
 // Recognises the paragraph that opens a list of attendees.
-import { labelOf } from '../../languages/attendance/labels.ts';
-import type { Span } from '../../text/span.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { SourceText } from '../model.ts';
 
 /** Characters at the start of a paragraph that may hold its label. */

@@ -4,12 +4,12 @@
 //   Appendix 1: Inspection report      ← lists a paper, and ends the decision
 //   Appendix 2: Map
 
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import type { Block } from '../../layout/model.ts';
-import { rowAt } from '../../layout/tables/table-view.ts';
-import { isSizedFile } from '../../text/file-names.ts';
-import { startsWithPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import { rowAt } from '#extractors/layout/tables/table-view.ts';
+import { isSizedFile } from '#extractors/text/file-names.ts';
+import { startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../model.ts';
 
 /** A block with more characters than this is running text, not an entry of a list of attachments. */

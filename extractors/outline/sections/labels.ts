@@ -3,12 +3,13 @@
 //   Sagsfremstilling                          alone on its line
 //   Beslutning i Direktionen den 12-10-2022   with body and date
 //   RESOLVED: That …                          run in
-import type { SectionRole } from '../../../schemas/record.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout } from '../../layout/model.ts';
-import { hasPhrase, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
-import type { Span } from '../../text/span.ts';
+
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type Block, firstLine, type Layout } from '#extractors/layout/model.ts';
+import { hasPhrase, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { SectionRole } from '#schemas/record.ts';
 
 export interface SectionLabel {
   readonly role: SectionRole;

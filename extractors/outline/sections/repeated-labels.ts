@@ -4,9 +4,9 @@
 //   Approved.
 //   Distribution          ← here, and below the other decisions
 //   The harbour master
-import { linesIn } from '../../layout/evidence.ts';
-import type { Line } from '../../layout/model.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { compareProminence } from '../headings/prominence.ts';
 import type { ItemSegment, SectionSegment, SourceText } from '../model.ts';
 import { hasDecisionCue } from '../outline/decision-cues.ts';

@@ -1,8 +1,9 @@
 // Splits the text of an item into sections at its labels.
-import type { SectionRole } from '../../../schemas/record.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Block, Layout } from '../../layout/model.ts';
-import { outside, overlaps, type Span, trimmed } from '../../text/span.ts';
+
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Block, Layout } from '#extractors/layout/model.ts';
+import { outside, overlaps, type Span, trimmed } from '#extractors/text/span.ts';
+import type { SectionRole } from '#schemas/record.ts';
 import type { BodyDays } from '../headings/body-dates.ts';
 import type { ItemSegment, SectionSegment } from '../model.ts';
 import { lineLabels, type SectionLabel, sectionLabel } from './labels.ts';

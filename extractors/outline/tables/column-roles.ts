@@ -3,12 +3,12 @@
 //   No.  Subject       Decision      ← header: the third column has decisions
 //   3    The harbour   Approved.
 
-import type { SectionRole } from '../../../schemas/record.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout, sameRow } from '../../layout/model.ts';
-import { columnAt, tableAt } from '../../layout/tables/table-view.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type Block, firstLine, type Layout, sameRow } from '#extractors/layout/model.ts';
+import { columnAt, tableAt } from '#extractors/layout/tables/table-view.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, phraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { SectionRole } from '#schemas/record.ts';
 import { labelRole, sectionLabel } from '../sections/labels.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 

@@ -5,12 +5,12 @@
 //   Sakshandsamar  Arkivsaknr.
 //   A. Holm        16/12
 //   Godkjenning av møtebok                            ← title
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { type Block, type Layout, sameRow } from '../../layout/model.ts';
-import { type NumberMark, numberMark } from '../../layout/number-marks.ts';
-import { partCount } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
-import type { Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { type Block, type Layout, sameRow } from '#extractors/layout/model.ts';
+import { type NumberMark, numberMark } from '#extractors/layout/number-marks.ts';
+import { partCount } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { bodyNameAt } from '../outline/lead-lines.ts';
 import { sectionLabel } from '../sections/labels.ts';

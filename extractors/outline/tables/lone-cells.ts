@@ -1,5 +1,5 @@
 // Detects whether a block is alone in its table row.
-import { type Layout, sameRow } from '../../layout/model.ts';
+import { type Layout, sameRow } from '#extractors/layout/model.ts';
 
 /** True outside a table, or alone in a row that layout analysis added to the table above. */
 export function isAloneInRow({ blocks }: Pick<Layout, 'blocks'>, at: number): boolean {

@@ -1,8 +1,8 @@
 // Detects whether the title of a numbered line is a sentence or the start of one.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Layout } from '../../layout/model.ts';
-import { spacePartCount } from '../../text/characters.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { spacePartCount } from '#extractors/text/characters.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 /** Short function words only: longer ones ("møte") may end a title. */

@@ -2,11 +2,11 @@
 //
 //   § 46      Dnr BMN 2024-000118          A. PC 22-061   Minutes of 9 May
 //   The new clinic
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout, sameRow } from '../../layout/model.ts';
-import { type NumberMark, numberMark } from '../../layout/number-marks.ts';
-import { listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type Block, firstLine, type Layout, sameRow } from '#extractors/layout/model.ts';
+import { type NumberMark, numberMark } from '#extractors/layout/number-marks.ts';
+import { listMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { isWorded } from '../headings/heading.ts';
 import { isAloneInRow } from '../tables/lone-cells.ts';
 import { segmentThresholds as t } from '../thresholds.ts';

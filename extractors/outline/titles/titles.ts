@@ -3,15 +3,15 @@
 //   1. CONVENE:   7:03 p.m.                      → CONVENE
 //   1. Welcome & Review. The Chair called …      → Welcome & Review.
 //   Dam Committee – Bo Lund submitted …     → Dam Committee     (lead set apart by bold or underline)
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type Block, firstLine, type Layout, type Line } from '../../layout/model.ts';
-import { partCount, spacePartCount } from '../../text/characters.ts';
-import { fold } from '../../text/folding.ts';
-import { memoised } from '../../text/memoised.ts';
-import { listMatcher } from '../../text/phrases/matcher.ts';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type Block, firstLine, type Layout, type Line } from '#extractors/layout/model.ts';
+import { partCount, spacePartCount } from '#extractors/text/characters.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import { segmentThresholds as t } from '../thresholds.ts';
 
 export interface Title {

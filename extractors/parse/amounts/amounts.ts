@@ -1,10 +1,11 @@
 // Extracts amounts of money from a decision: value, currency and printed text. An ambiguous number gives no amount.
 //
 //   kr. 4.554,50   ·   1,2 mio. kr.   ·   $2.5MM   ·   £12 500   ·   12 500:50 kr   ·   3.500,-- Euro   ·   850€40
-import type { Amount } from '../../../schemas/record.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import type { Span } from '../../text/span.ts';
+
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Amount } from '#schemas/record.ts';
 import { type MoneyWords, moneyWords } from './money-words.ts';
 import { type PrintedNumber, parseSum, printedNumbers } from './printed-numbers.ts';
 

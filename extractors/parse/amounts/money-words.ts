@@ -1,6 +1,6 @@
 // Compiles a language's currency signs and magnitudes into patterns for the text on each side of a number.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
 
 export const moneyWords = perLexicon(({ language: { decisions, details } }: Lexicon) => {
   const signs = [...decisions.currencies, [null, details.sharedSigns] as const];

@@ -1,7 +1,7 @@
 // Finds the numbers of a text that could be sums of money, and parses their separators.
 //
 //   4.554,50   ·   36,784.86   ·   12 500:50   ·   1'000   ·   3.500,--
-import type { Span } from '../../text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export type DecimalSeparator = ',' | '.';
 

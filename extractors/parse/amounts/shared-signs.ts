@@ -1,7 +1,7 @@
 // Says which currencies a sign can mean that several of them share.
 //
 //   $900 is in Canadian dollars if that is the local currency, but never in pounds.
-import { sharedSigns } from '../../text/international.ts';
+import { sharedSigns } from '#extractors/text/international.ts';
 
 const names = new Intl.DisplayNames('en', { type: 'currency' });
 

@@ -3,14 +3,14 @@
 //   Annex I                   ← label, and the name if an item cites the document by it
 //   BUDGET FOR 2005           ← name
 
-import type { Attachment } from '../../../schemas/record.ts';
-import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import { titleOverlap } from '../../outline/document/agenda-entries.ts';
-import { isAppendixHeading, isAppendixLabel, opensAppendix } from '../../outline/document/appendices.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { fold } from '../../text/folding.ts';
-import type { Span } from '../../text/span.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { titleOverlap } from '#extractors/outline/document/agenda-entries.ts';
+import { isAppendixHeading, isAppendixLabel, opensAppendix } from '#extractors/outline/document/appendices.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Attachment } from '#schemas/record.ts';
 import { ownerOf } from './citations.ts';
 import { attachmentEntry } from './entry.ts';
 import { attachmentThresholds as t } from './thresholds.ts';

@@ -2,10 +2,10 @@
 //
 //   … presented the accounts, appendix 2.
 
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** The first item whose text names an attachment by this number. */
 export function ownerOf(segmented: Segmented, number: string | null): ItemSegment | undefined {

@@ -3,7 +3,7 @@
 //   2031-10432 - Kort over molen.pdf (217 KB)
 //   ~~~~~~~~~~~~                     ~~~~~~~~
 
-import { fileNameOf } from '../../text/file-names.ts';
+import { fileNameOf } from '#extractors/text/file-names.ts';
 import { type Field, fieldOf, fieldsIn, type Setting, type Wording } from './fields.ts';
 
 export interface Edge {

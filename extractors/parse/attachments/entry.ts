@@ -4,13 +4,13 @@
 //   Survey of the shelter      3/4/2019     Cover Memo
 //   2031-10432 - Kort over molen
 
-import type { AttachmentEntry } from '../../annotations/annotation.ts';
-import { hull } from '../../annotations/spans.ts';
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { fileNameOf } from '../../text/file-names.ts';
-import { findPhrases, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import type { AttachmentEntry } from '#extractors/annotations/annotation.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { fileNameOf } from '#extractors/text/file-names.ts';
+import { findPhrases, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Edge, leadingEdge, trailingEdge } from './edges.ts';
 import { type Field, labelOf, runningNumber, type Wording } from './fields.ts';
 import { type List, type OpenRow, openRows, rowOf, titleSpans } from './rows.ts';

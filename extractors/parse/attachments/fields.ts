@@ -2,14 +2,14 @@
 //
 //   PDF   2031-10432   dok.nr. 3366958   12.03.2031   217 KB   Åben   12 sider   zu TOP 3
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { findDates } from '../../text/dates.ts';
-import { fold } from '../../text/folding.ts';
-import { ambiguousFileType, registerLabels } from '../../text/international.ts';
-import { findPhrases, listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { ambiguousFileType, registerLabels } from '#extractors/text/international.ts';
+import { findPhrases, listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** What parts a value from the title: a cell or brackets, a sign such as a dash, or only a space. */
 export type Setting = 'cell' | 'brackets' | 'sign' | 'space';

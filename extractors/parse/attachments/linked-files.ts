@@ -4,16 +4,16 @@
 //     ~~~~~~~~~~~~~~~~~
 //   The clerk read the report to the members.  ← a reference within a sentence
 //                      ~~~~~~
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import { type LinkedSpan, linkedSpans } from '../../layout/links.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { downloadAddress, officePrograms } from '../../text/international.ts';
-import { memoised } from '../../text/memoised.ts';
-import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { type LinkedSpan, linkedSpans } from '#extractors/layout/links.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { downloadAddress, officePrograms } from '#extractors/text/international.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 
 const types = 'pdf|docx?|xls[xm]?|pptx?|od[tsp]|rtf|csv|zip|msg|eml';

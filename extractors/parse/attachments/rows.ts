@@ -1,7 +1,7 @@
 // Sorts the cells of a list's rows into fields and the one that holds the title.
 
-import type { Segmented } from '../../outline/model.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import { type Field, fieldsIn, labelOf, runningNumber, type Wording, wordingOf } from './fields.ts';
 import { attachmentThresholds as t } from './thresholds.ts';
 

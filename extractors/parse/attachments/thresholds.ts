@@ -1,6 +1,6 @@
 // The numbers that attachments rest on, each with its unit and its reason.
 
-import { maxEntryCharacters } from '../../outline/sections/enclosure-lines.ts';
+import { maxEntryCharacters } from '#extractors/outline/sections/enclosure-lines.ts';
 
 export const attachmentThresholds = {
   /** Letters of a small word with which the name of no paper ends: "that it". */

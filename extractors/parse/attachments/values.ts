@@ -1,9 +1,10 @@
 // Reads what is printed with the name of an attachment: its numbers, its pages, and whether it is closed.
-import type { Attachment } from '../../../schemas/record.ts';
-import type { AttachmentAnnotation, AttachmentEntry } from '../../annotations/annotation.ts';
-import { hull, sameSpan } from '../../annotations/spans.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import type { AttachmentAnnotation, AttachmentEntry } from '#extractors/annotations/annotation.ts';
+import { hull, sameSpan } from '#extractors/annotations/spans.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Attachment } from '#schemas/record.ts';
 import { attachmentEntry } from './entry.ts';
 
 type Values = Pick<Attachment, 'name' | 'number' | 'reference' | 'caseNumber' | 'public' | 'pages'>;

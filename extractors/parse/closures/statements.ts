@@ -1,7 +1,7 @@
 // Splits text into sentences without cutting an abbreviated citation: "Unnt. Off. jf. offl. § 13".
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 const endsInAbbreviation = /(?<!\p{L})\p{L}{1,5}\. $/u;
 /** A section sign, a number or another abbreviation. */

@@ -4,12 +4,12 @@
 //   Oak    Reduce crown   Approved.
 //   Ash    Fell           Exempt.     ← from consent, not from publication
 
-import { accessPhrases, lexiconFor, triggerPhrases } from '../../languages/closures/phrases.ts';
-import type { Block, Layout } from '../../layout/model.ts';
-import { rowsOf, tableAt, tablesOf } from '../../layout/tables/table-view.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { accessPhrases, lexiconFor, triggerPhrases } from '#extractors/languages/closures/phrases.ts';
+import type { Block, Layout } from '#extractors/layout/model.ts';
+import { rowsOf, tableAt, tablesOf } from '#extractors/layout/tables/table-view.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { handlingMatchers } from '../items/matchers.ts';
 
 export interface TableValue extends Span {

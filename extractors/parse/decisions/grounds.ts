@@ -1,11 +1,12 @@
 // Tells whether a text has words that could state a rare outcome.
-import type { Outcome } from '../../../schemas/record.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { isEmptyField } from '../empty-fields.ts';
 import { optionsOf } from '../votes/options.ts';
 

@@ -1,9 +1,9 @@
 // Detects words that say that nothing was voted on or decided.
 //
 //   The ordinance never came to a vote.        Ein Beschluss wurde nicht gefasst.        No minutes to approve.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, firstPhrase, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { findPhrases, firstPhrase, hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 const matchers = perLexicon(({ language: { details } }) => ({
   undecided: listMatcher([...details.unvoted, ...details.undecided]),

@@ -1,10 +1,16 @@
 // Tells an item's main motions from amendments and procedural motions.
 //
 //   Ek moved that the plan be adopted.      ~Holm moved to call the question.~      ~The amendment was lost.~
-import { lexiconFor } from '../../languages/languages.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, firstPhrase, hasPhrase, listMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import {
+  findPhrases,
+  firstPhrase,
+  hasPhrase,
+  listMatcher,
+  startsWithPhrase,
+} from '#extractors/text/phrases/matcher.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
 import { resultMatchers } from './rulings.ts';

@@ -1,5 +1,5 @@
 // Compiles the decision vocabulary of a language into phrase matchers.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
 import {
   findPhrases,
   hasPhrase,
@@ -7,9 +7,9 @@ import {
   type PhraseMatch,
   type PhraseMatcher,
   phraseMatcher,
-} from '../../text/phrases/matcher.ts';
-import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+} from '#extractors/text/phrases/matcher.ts';
+import type { WordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 
 export const decisionMatchers = perLexicon(({ language: { decisions } }: Lexicon) => ({
   outcomes: phraseMatcher(decisions.outcomes),

@@ -1,11 +1,11 @@
 // Tells the words for a defeat that only word a motion from those that say what became of it.
 //
 //   A motion to replace the ~failed~ boiler …        A motion to note that the appeal ~was withdrawn~ was carried.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findPhrases, hasPhrase, listMatcher, longestAt } from '../../text/phrases/matcher.ts';
-import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findPhrases, hasPhrase, listMatcher, longestAt } from '#extractors/text/phrases/matcher.ts';
+import { type WordKeys, wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Words between one in the motion and the motion's own verb. */
 const maxLinkWords = 2;

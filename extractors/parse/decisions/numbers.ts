@@ -1,9 +1,9 @@
 // Extracts the printed number of a decision or resolution.
 //
 //   Resolution No. 15913, "Endorse …"        Council Resolution 20191101        RESOLUTION NO. 2 SERIES OF 1988
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 const numbered = perLexicon(({ language: { decisions } }: Lexicon) => {
   const labels = decisions.numberLabels.toSorted((a, b) => b.length - a.length).map(phrasePattern);

@@ -3,13 +3,13 @@
 //   Tilbagesendes AFD med bemærkning, at byrådet har vedtaget indstillingen. B kunne ikke tiltræde …
 //   ~ returned                                   ^^^^^^^^^^^^ adopted          ~ dissent
 
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Outcome } from '../../languages/word-lists/decision-words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { findPhrases, firstPhrase, hasPhrase, openingOf, type PhraseMatch } from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps, placedIn, type Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Outcome } from '#extractors/languages/word-lists/decision-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { findPhrases, firstPhrase, hasPhrase, openingOf, type PhraseMatch } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, placedIn, type Span } from '#extractors/text/span.ts';
 import { isEmptyField } from '../empty-fields.ts';
 import { decisionMatchers } from './matchers.ts';
 import { onlyWordsMotion } from './motion-wording.ts';

@@ -3,11 +3,11 @@
 //   • The tender. An agreement is made with the supplier.
 //   • The new organisation. Postponed.
 
-import type { DecisionPart } from '../../../schemas/decision.ts';
-import { evidenceOf, linesIn } from '../../layout/evidence.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { evidenceOf, linesIn } from '#extractors/layout/evidence.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
+import type { DecisionPart } from '#schemas/decision.ts';
 
 /** Tolerance for the left edges of markers on one level, in points. */
 const sameLevelPt = 6;

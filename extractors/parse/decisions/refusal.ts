@@ -2,10 +2,10 @@
 //
 //   moved to deny the appeal          moved to authorise the clerk to reject late bids
 //            ^^^^ refusing                     ^^^^^^^^^ acting
-import type { Outcome } from '../../../schemas/record.ts';
-import { byStart, disjoint } from '../../annotations/spans.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { wordCount } from '../../text/characters.ts';
+
+import { byStart, disjoint } from '#extractors/annotations/spans.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { wordCount } from '#extractors/text/characters.ts';
 import {
   findPhrases,
   hasPhrase,
@@ -13,8 +13,9 @@ import {
   type PhraseMatch,
   phraseMatcher,
   startsWithPhrase,
-} from '../../text/phrases/matcher.ts';
-import { overlaps, type Span } from '../../text/span.ts';
+} from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { decisionMatchers } from './matchers.ts';
 import { isAdjective } from './motion-wording.ts';
 import { resultMatchers } from './rulings.ts';

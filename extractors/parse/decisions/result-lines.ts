@@ -1,11 +1,11 @@
 // Detects the line in which an agenda system prints the result of a matter.
 //
 //   approved.        referred to the Finance Committee        This Ordinance was held in committee.
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { listMatcher, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { listMatcher, startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
 import { lacksSubject } from './subjectless.ts';

@@ -2,8 +2,8 @@
 //
 //   The proposal therefore fell.      The motion did not receive a second.      The Chair gave her casting vote against.
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Ruling } from '../../languages/word-lists/result-words.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Ruling } from '#extractors/languages/word-lists/result-words.ts';
 import {
   findPhrases,
   firstPhrase,
@@ -11,8 +11,8 @@ import {
   listMatcher,
   type PhraseMatch,
   phraseMatcher,
-} from '../../text/phrases/matcher.ts';
-import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
+} from '#extractors/text/phrases/matcher.ts';
+import { type WordKeys, wordKeys } from '#extractors/text/phrases/word-keys.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
 import { longSubjectEnd, onlyWordsMotion, precedesNoun } from './motion-wording.ts';

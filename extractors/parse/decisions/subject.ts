@@ -1,8 +1,8 @@
 // Reduces a motion to the words that say what it is about, so that two wordings of it can be compared.
 //
 //   Motion: to approve the purchase of a mower for $900.        Action: Approved the purchase of a mower for $900.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
 

@@ -1,9 +1,9 @@
 // Detects deciding sentences that do not name their subject.
 //
 //   Begge genvalgt.      Vedtaget med stort flertal.      ADOPTÉ à l'unanimité.      ~Budgettet blev godkendt.~
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { findPhrases, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { decisionMatchers } from './matchers.ts';
 

@@ -5,17 +5,17 @@
 //   Beslutning i Teknisk Udvalg den 03-04-2019
 //   22/09/2026 Økonomiudvalget
 
-import type { MeetingHead } from '../../annotations/regions.ts';
-import { byStart, disjoint, hull, spansIn } from '../../annotations/spans.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { HistoryLabel } from '../../languages/word-lists/handling-words.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { wordCount } from '../../text/characters.ts';
-import { memoised } from '../../text/memoised.ts';
-import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import type { MeetingHead } from '#extractors/annotations/regions.ts';
+import { byStart, disjoint, hull, spansIn } from '#extractors/annotations/spans.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { HistoryLabel } from '#extractors/languages/word-lists/handling-words.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { outcomeIn } from '../decisions/outcome.ts';
 import { handlingMatchers } from '../items/matchers.ts';

@@ -4,15 +4,16 @@
 //   Finance Committee, 4 February 2025, item 7    <- so does each head
 //   Absent: Bo Ek  /  Decision: Recommended.      <- labels of that meeting
 //   Decision                                      <- this meeting resumes
-import type { HistoryEntry, SectionRole } from '../../../schemas/record.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import type { MeetingHead } from '../../annotations/regions.ts';
-import { byStart, disjoint, hull, itemIndexAt, itemSpan, spansIn } from '../../annotations/spans.ts';
-import { pageEvidenceOf } from '../../layout/evidence.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { memoised } from '../../text/memoised.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf, trimmed } from '../../text/span.ts';
+
+import { textKey } from '#extractors/annotations/quotes.ts';
+import type { MeetingHead } from '#extractors/annotations/regions.ts';
+import { byStart, disjoint, hull, itemIndexAt, itemSpan, spansIn } from '#extractors/annotations/spans.ts';
+import { pageEvidenceOf } from '#extractors/layout/evidence.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
+import type { HistoryEntry, SectionRole } from '#schemas/record.ts';
 import type { FactContext } from '../context.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { outcomeIn } from '../decisions/outcome.ts';

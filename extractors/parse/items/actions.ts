@@ -3,19 +3,19 @@
 //   Aktion: Bestille maling     Ansvarlig: Anna     Frist: 1. maj      ← labels or columns
 //   The Clerk was asked to write to the owner by 3 May.                ← sentence
 
-import type { Action } from '../../../schemas/record.ts';
-import { firstOffset, sharedLength, spansIn } from '../../annotations/spans.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { ActionLabel } from '../../languages/word-lists/handling-words.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import type { Block } from '../../layout/model.ts';
-import { rowsOf, tablesOf } from '../../layout/tables/table-view.ts';
-import type { ItemSegment, SectionSegment, Segmented } from '../../outline/model.ts';
-import { nextDayAfter } from '../../text/dates.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps, type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { firstOffset, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { ActionLabel } from '#extractors/languages/word-lists/handling-words.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import { rowsOf, tablesOf } from '#extractors/layout/tables/table-view.ts';
+import type { ItemSegment, SectionSegment, Segmented } from '#extractors/outline/model.ts';
+import { nextDayAfter } from '#extractors/text/dates.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
+import type { Action } from '#schemas/record.ts';
 import { headDatesIn } from '../meeting/printed-dates.ts';
 import { handlingMatchers } from './matchers.ts';
 import { isEmpty, labelledTasks } from './task-fields.ts';

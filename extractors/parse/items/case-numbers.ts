@@ -5,15 +5,15 @@
 //   Design Review PLN13-0060           ← in the title
 //   24-0112   A new water tower        ← in the margin, instead of an agenda number
 
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Block } from '../../layout/model.ts';
-import { cellsOf, rowsOf, tableAt } from '../../layout/tables/table-view.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { memoised } from '../../text/memoised.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import { cellsOf, rowsOf, tableAt } from '#extractors/layout/tables/table-view.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { handlingMatchers } from './matchers.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 

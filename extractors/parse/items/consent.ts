@@ -1,7 +1,14 @@
 // Recognises the wording of a consent list: matters that one motion decides together.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findPhrases, firstPhrase, hasPhrase, listMatcher, openingOf, wholeIn } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import {
+  findPhrases,
+  firstPhrase,
+  hasPhrase,
+  listMatcher,
+  openingOf,
+  wholeIn,
+} from '#extractors/text/phrases/matcher.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 

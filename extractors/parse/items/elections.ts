@@ -1,11 +1,11 @@
 // Detects an item that is headed as an election.
 
-import { spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { listParts } from '../../languages/names/names.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { hasPhrase, listMatcher, openingOf } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { listParts } from '#extractors/languages/names/names.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { hasPhrase, listMatcher, openingOf } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 
 const electing = perLexicon(({ language }) => listMatcher(language.attendance.electing));
 const offices = perLexicon(({ language: { attendance } }) =>

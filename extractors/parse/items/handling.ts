@@ -1,6 +1,7 @@
 // An item → the way of its case: earlier handling, where it goes next, tasks handed out.
-import type { Action, HistoryEntry, Referral } from '../../../schemas/record.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
+
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import type { Action, HistoryEntry, Referral } from '#schemas/record.ts';
 import { historyOf, type ThisMeeting } from '../history/history.ts';
 import { actionsOf } from './actions.ts';
 import { referralsOf } from './referrals.ts';

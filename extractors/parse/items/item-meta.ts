@@ -1,12 +1,13 @@
 // An item's heading and the lines around it → its numbers, openness and kind.
 //
 //   Punkt 21: Lukket: Køb af ejendom     ← closed
-import type { Item } from '../../../schemas/record.ts';
-import { harmlessIn } from '../../languages/closures/harmless.ts';
-import { signalOf } from '../../languages/closures/signals.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+
+import { harmlessIn } from '#extractors/languages/closures/harmless.ts';
+import { signalOf } from '#extractors/languages/closures/signals.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Item } from '#schemas/record.ts';
 import { tableValuesIn } from '../closures/table-values.ts';
 import { itemNumbersOf, metaLines } from './case-numbers.ts';
 import { handlingMatchers } from './matchers.ts';

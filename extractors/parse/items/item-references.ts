@@ -2,10 +2,10 @@
 //
 //   items 3 through 5 and 7        punkt 2-4        items A, B and D
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 interface Numbered {
   readonly number: string | null;

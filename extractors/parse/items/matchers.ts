@@ -1,9 +1,10 @@
 // Compiles the case handling vocabulary of a language into phrase matchers.
-import type { ItemClassification } from '../../../schemas/record.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { ActionLabel, HandlingWords, HistoryLabel } from '../../languages/word-lists/handling-words.ts';
-import { fold } from '../../text/folding.ts';
-import { type PhraseMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { ActionLabel, HandlingWords, HistoryLabel } from '#extractors/languages/word-lists/handling-words.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type PhraseMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { ItemClassification } from '#schemas/record.ts';
 
 export interface HandlingMatchers {
   readonly history: PhraseMatcher<HistoryLabel>;

@@ -2,14 +2,15 @@
 //
 //   Det behandles i Hovedudvalget den 11. november, Økonomiudvalget d. 6. december og Byrådet d. 13. december.
 //   Referred to the Finance Committee.
-import type { Referral } from '../../../schemas/record.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { nextDayAfter } from '../../text/dates.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { nextDayAfter } from '#extractors/text/dates.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Referral } from '#schemas/record.ts';
 import { bodiesIn } from '../history/heads.ts';
 import { type HeadDate, headDatesIn } from '../meeting/printed-dates.ts';
 import { handlingMatchers } from './matchers.ts';

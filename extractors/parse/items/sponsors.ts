@@ -1,8 +1,8 @@
 // Detects the fields that name who brings a matter, such as "Sponsor: Ada Quill". They never say what it is about.
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 const sponsorLabels = perLexicon(({ language }) => listMatcher(language.items.sponsorLabels));
 

@@ -3,13 +3,13 @@
 //   ACTION: CW to chase the owner.        Action: Buy paint. Owner: Cllr Ek. Due: 3 May
 //
 // Some councils print their decisions under the same label: "Action: Approved."
-import { spansIn } from '../../annotations/spans.ts';
-import type { ActionLabel } from '../../languages/word-lists/handling-words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { memoised } from '../../text/memoised.ts';
-import { findPhrases, firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import type { ActionLabel } from '#extractors/languages/word-lists/handling-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { findPhrases, firstPhrase, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { outcomeIn } from '../decisions/outcome.ts';
 import { voteMatchers } from '../votes/matchers.ts';
 import { isTitle } from '../votes/names.ts';

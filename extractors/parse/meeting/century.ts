@@ -3,9 +3,9 @@
 //   Tuesday, 10/13/25 … budget for 1926      ← 1925: in 2025 that day was a Monday
 //   12.3.35                                  ← no year: 2035 may not have come, and nothing says 1935
 
-import { hasOldSpelling } from '../../languages/old-spelling.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { isoDate, lastPlainYear, type PrintedDate, weekdayOf } from '../../text/dates.ts';
+import { hasOldSpelling } from '#extractors/languages/old-spelling.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isoDate, lastPlainYear, type PrintedDate, weekdayOf } from '#extractors/text/dates.ts';
 
 /** Either clue outweighs the default century, but a mistyped weekday does not outweigh the default and the text together. */
 const weights = { usual: 1, spelling: 1.5, text: 2, weekday: 2.5 } as const;

@@ -1,14 +1,14 @@
 // Parses the values of the meeting's header fields.
 
-import type { Meeting } from '../../../schemas/record.ts';
-import type { MeetingField } from '../../annotations/annotation.ts';
-import { hull, overlap, withinLine } from '../../annotations/spans.ts';
-import { findAllDates } from '../../languages/dates/old-dates.ts';
-import { spelledTimes } from '../../languages/dates/spelled-times.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { isoDate } from '../../text/dates.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
-import { findTimes, type PrintedTime } from '../../text/times.ts';
+import type { MeetingField } from '#extractors/annotations/annotation.ts';
+import { hull, overlap, withinLine } from '#extractors/annotations/spans.ts';
+import { findAllDates } from '#extractors/languages/dates/old-dates.ts';
+import { spelledTimes } from '#extractors/languages/dates/spelled-times.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isoDate } from '#extractors/text/dates.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { findTimes, type PrintedTime } from '#extractors/text/times.ts';
+import type { Meeting } from '#schemas/record.ts';
 import { isGuessedAhead } from './century.ts';
 import { headDatesIn } from './printed-dates.ts';
 import { clockTimesIn } from './times.ts';

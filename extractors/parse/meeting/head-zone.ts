@@ -6,12 +6,12 @@
 //   Dato: 3. maj 2024                ← header field
 //   Til stede: …                     ← ends the title block
 
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Block, Line } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Block, Line } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { hasPhrase, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 
 export interface ZoneLine {

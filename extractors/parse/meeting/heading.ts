@@ -6,14 +6,14 @@
 //   Wednesday 21 February 2024
 //   Present: …                            ← … down to the attendees
 import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
-import { hull, withinLine } from '../../annotations/spans.ts';
-import { weekdayBefore } from '../../languages/dates/short-dates.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { labelKindOf } from '../../outline/sections/attendance-labels.ts';
-import { findPhrases, hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { hull, withinLine } from '#extractors/annotations/spans.ts';
+import { weekdayBefore } from '#extractors/languages/dates/short-dates.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { labelKindOf } from '#extractors/outline/sections/attendance-labels.ts';
+import { findPhrases, hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { headZoneOf } from './head-zone.ts';
 import { looseDates } from './loose-dates.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';

@@ -1,9 +1,9 @@
 // Reads a date that the strict patterns miss, for use in a heading only.
 //
 //   13th FEBUARY 2008   ·   Januray 8, 2019   ·   25.!marts!2014
-import type { Calendar, PrintedDate } from '../../text/dates.ts';
-import { isoDate } from '../../text/dates.ts';
-import { withinOneEdit } from '../../text/similarity.ts';
+import type { Calendar, PrintedDate } from '#extractors/text/dates.ts';
+import { isoDate } from '#extractors/text/dates.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
 
 /** A shorter word is one letter away from too many others. */
 const minMisspelledLength = 6;

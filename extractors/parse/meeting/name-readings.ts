@@ -4,9 +4,9 @@
 //   CITY OF OAKFIELD PLANNING BOARD           → body PLANNING BOARD, organisation CITY OF OAKFIELD
 //   Generalforsamling i E/F Solbakken         → body Generalforsamling, organisation E/F Solbakken
 //   ACORNDB BOARD                             → body BOARD, organisation ACORNDB
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { type MeetingMatchers, meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { type MeetingMatchers, meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { NameChunk, NameNoun, NameToken } from './name-tokens.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 

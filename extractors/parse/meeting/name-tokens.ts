@@ -2,12 +2,12 @@
 //
 //   MINUTES OF THE | BOARD OF DIRECTORS OF ACORN TRUST | May 3, 2024      (title words, dates and line ends part the chunks)
 
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { NameRole } from '../../languages/word-lists/meeting-words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { runsOf } from '../../text/runs.ts';
-import type { Span } from '../../text/span.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { NameRole } from '#extractors/languages/word-lists/meeting-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { ZoneLine } from './head-zone.ts';
 import { headDatesIn } from './printed-dates.ts';
 import { clockTimesIn } from './times.ts';

@@ -2,14 +2,14 @@
 //
 //   onsdag den 27. august 2025  ·  12 – 15 September 1995  ·  090901  ·  28/2 2022  ·  tirsdag 9. februar
 
-import { findAllDates } from '../../languages/dates/old-dates.ts';
-import { shortDates, weekdayBefore } from '../../languages/dates/short-dates.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { isoDate, type PrintedDate } from '../../text/dates.ts';
-import { memoised } from '../../text/memoised.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, spanKey } from '../../text/span.ts';
+import { findAllDates } from '#extractors/languages/dates/old-dates.ts';
+import { shortDates, weekdayBefore } from '#extractors/languages/dates/short-dates.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isoDate, type PrintedDate } from '#extractors/text/dates.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, spanKey } from '#extractors/text/span.ts';
 import { resolvedYear } from './century.ts';
 
 export interface HeadDate {

@@ -1,14 +1,14 @@
 // Finds the sentences that say whether the meeting has a quorum.
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
-import { findPhrases, firstPhrase, hasPhrase, listMatcher, openingOf } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { placedIn, type Span, sliceOf } from '../../text/span.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { findPhrases, firstPhrase, hasPhrase, listMatcher, openingOf } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { placedIn, type Span, sliceOf } from '#extractors/text/span.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
 
 /** Characters at the start of the minutes that name the body. */

@@ -2,10 +2,10 @@
 //
 //   (Rescheduled from Tuesday, March 5, 2019)
 //   March 5, 2019, postponed to March 12, 2019
-import { perLexicon } from '../../languages/lexicon.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { findPhrases, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { type HeadDate, headDatesIn } from './printed-dates.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 

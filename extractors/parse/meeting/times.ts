@@ -1,12 +1,12 @@
 // Parses the times of day in a span, and completes one that is printed without am or pm.
 
-import { dayPartOf, dayPartWithin, inDayPart, oldTimes } from '../../languages/dates/old-times.ts';
-import { spelledTimes } from '../../languages/dates/spelled-times.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
-import { findTimes, parseTime } from '../../text/times.ts';
+import { dayPartOf, dayPartWithin, inDayPart, oldTimes } from '#extractors/languages/dates/old-times.ts';
+import { spelledTimes } from '#extractors/languages/dates/spelled-times.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { findTimes, parseTime } from '#extractors/text/times.ts';
 import { headDatesIn } from './printed-dates.ts';
 import { meetingThresholds as t } from './thresholds.ts';
 

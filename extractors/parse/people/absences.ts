@@ -2,15 +2,15 @@
 //
 //   Cllr Ek had sent an apology as he was away.     There were apologies from Ann Holm and Bo Ek.
 //   Ann Holm apologised on behalf of Bo Ek.         Ann Holm, Ida Lund (Bo Ek excused)
-import { byStart, disjoint } from '../../annotations/spans.ts';
-import { statesPresence } from '../../languages/attendance/labels.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { NameSpan } from '../../languages/names/names.ts';
-import type { AbsenceMeaning } from '../../languages/word-lists/presence-words.ts';
-import type { SourceText } from '../../outline/model.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, longestAt, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { placedIn, type Span } from '../../text/span.ts';
+import { byStart, disjoint } from '#extractors/annotations/spans.ts';
+import { statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import type { AbsenceMeaning } from '#extractors/languages/word-lists/presence-words.ts';
+import type { SourceText } from '#extractors/outline/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher, longestAt, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { placedIn, type Span } from '#extractors/text/span.ts';
 import { isNegated } from '../empty-fields.ts';
 import { isInBracket, peopleBeside } from './name-ends.ts';
 

@@ -1,9 +1,9 @@
 // Finds the paragraphs that may contain a phrase of an index.
-import type { Block } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { memoised } from '../../text/memoised.ts';
-import type { PhraseIndex } from '../../text/phrases/phrase-index.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import type { PhraseIndex } from '#extractors/text/phrases/phrase-index.ts';
+import { type WordKeys, wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
 
 /** Returns the candidate paragraphs, excluding printed agendas and tables of contents. */
 export function candidateBlocks(segmented: Segmented, index: PhraseIndex): Block[] {

@@ -2,19 +2,19 @@
 //
 //   Bo Ek forlod mødet kl. 20.20 under behandling af punkt 4.       (arrived at 7.01pm)
 
-import type { AttendanceChange } from '../../../schemas/record.ts';
-import { disjoint } from '../../annotations/spans.ts';
-import { attendanceConfidence, attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { NameSpan } from '../../languages/names/names.ts';
-import type { Move } from '../../languages/word-lists/presence-words.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Block } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
-import { findTimes } from '../../text/times.ts';
+import { disjoint } from '#extractors/annotations/spans.ts';
+import { attendanceConfidence, attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import type { Move } from '#extractors/languages/word-lists/presence-words.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { findPhrases, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { findTimes } from '#extractors/text/times.ts';
+import type { AttendanceChange } from '#schemas/record.ts';
 import { itemReferenceIn } from '../items/item-references.ts';
 import { candidateBlocks } from './candidate-blocks.ts';
 import { type Clause, remarkClauses, sentenceClauses } from './clauses.ts';

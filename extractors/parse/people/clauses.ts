@@ -1,12 +1,12 @@
 // Divides the words about one person into clauses, each with one arrival, departure or absence.
 //
 //   left after item 2 | and returned for item 5        (from item 2 | until item 4)        (§§ 1-6, | not § 3)
-import { byStart, disjoint } from '../../annotations/spans.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Move } from '../../languages/word-lists/presence-words.ts';
-import type { SourceText } from '../../outline/model.ts';
-import { findPhrases, hasPhrase, listMatcher, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { placedIn, type Span, sliceOf } from '../../text/span.ts';
+import { byStart, disjoint } from '#extractors/annotations/spans.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Move } from '#extractors/languages/word-lists/presence-words.ts';
+import type { SourceText } from '#extractors/outline/model.ts';
+import { findPhrases, hasPhrase, listMatcher, phraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { placedIn, type Span, sliceOf } from '#extractors/text/span.ts';
 import { itemReferenceIn } from '../items/item-references.ts';
 
 export interface Clause {

@@ -2,11 +2,11 @@
 //
 //   {names} were present          with {names} present          apologies from {names}
 
-import { Phrase } from '../../text/phrases/phrase.ts';
-import { PhraseIndex } from '../../text/phrases/phrase-index.ts';
-import { type RequiredKeys, rarestFirst } from '../../text/phrases/phrase-keys.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { Phrase } from '#extractors/text/phrases/phrase.ts';
+import { PhraseIndex } from '#extractors/text/phrases/phrase-index.ts';
+import { type RequiredKeys, rarestFirst } from '#extractors/text/phrases/phrase-keys.ts';
+import { type WordKeys, wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export interface Cue<Meaning> {
   readonly meaning: Meaning;

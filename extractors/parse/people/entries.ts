@@ -2,17 +2,17 @@
 //
 //   Present: Cllr Ann Holm (Green), Bo Ek (substitute for Ida Lund)
 //                 ^^^^^^^^          ^^^^^
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { hull, overlap, sameSpan, withinLine } from '../../annotations/spans.ts';
-import { isFormOfAddress, roleInfoOf } from '../../languages/attendance/roles.ts';
-import type { NameSpan } from '../../languages/names/names.ts';
-import { namesIn, partsAt, peopleOf } from '../../languages/names/names.ts';
-import { unwrapped } from '../../languages/names/wrapped-names.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { fold } from '../../text/folding.ts';
-import type { Span } from '../../text/span.ts';
-import { sliceOf, trimmed } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { hull, overlap, sameSpan, withinLine } from '#extractors/annotations/spans.ts';
+import { isFormOfAddress, roleInfoOf } from '#extractors/languages/attendance/roles.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import { namesIn, partsAt, peopleOf } from '#extractors/languages/names/names.ts';
+import { unwrapped } from '#extractors/languages/names/wrapped-names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { sliceOf, trimmed } from '#extractors/text/span.ts';
 import { personFinder } from './person-finder.ts';
 import { beforeRemark } from './remarks.ts';
 

@@ -2,13 +2,13 @@
 //
 //   Present: Ann Holm, Bo Ek⏎Ida Lund and Dan Friis were absent.      Present: Ann Holm, Bo Ek; Ida Lund was absent.
 //                            ^                                                                  ^
-import { labelOf, statesPresence } from '../../languages/attendance/labels.ts';
-import { listParts, type NameSpan } from '../../languages/names/names.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { SourceText } from '../../outline/model.ts';
-import { openingOf } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { labelOf, statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { listParts, type NameSpan } from '#extractors/languages/names/names.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { SourceText } from '#extractors/outline/model.ts';
+import { openingOf } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { neither } from '../empty-fields.ts';
 import { absencesIn } from './absences.ts';
 import { peopleBeside } from './name-ends.ts';

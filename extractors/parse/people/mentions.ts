@@ -1,9 +1,10 @@
 // Defines a mention: one person in one attendance statement, before mentions are merged into people.
-import type { AttendanceStatus } from '../../../schemas/record.ts';
-import type { RoleInfo } from '../../languages/attendance/roles.ts';
-import type { NameSpan } from '../../languages/names/names.ts';
-import type { ListOf, RemarkMeaning } from '../../languages/word-lists/attendance-words.ts';
-import type { Span } from '../../text/span.ts';
+
+import type { RoleInfo } from '#extractors/languages/attendance/roles.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import type { ListOf, RemarkMeaning } from '#extractors/languages/word-lists/attendance-words.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 
 export interface Mention {
   readonly person: NameSpan;

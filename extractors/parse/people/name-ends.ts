@@ -2,14 +2,14 @@
 //
 //   Bestyrelsen foreslog Anna Holm (AH)      → Anna Holm
 
-import { isFormOfAddress } from '../../languages/attendance/roles.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { withoutUnparsed } from '../../languages/names/name-gaps.ts';
-import { wordsIn } from '../../languages/names/name-shape.ts';
-import { type ListPart, listParts, type NameSpan, peopleOf } from '../../languages/names/names.ts';
-import { fold } from '../../text/folding.ts';
-import { nameParticles } from '../../text/international.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { isFormOfAddress } from '#extractors/languages/attendance/roles.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { withoutUnparsed } from '#extractors/languages/names/name-gaps.ts';
+import { wordsIn } from '#extractors/languages/names/name-shape.ts';
+import { type ListPart, listParts, type NameSpan, peopleOf } from '#extractors/languages/names/names.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameParticles } from '#extractors/text/international.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 
 /** Given a span, returns the person named at its very end, or null. */
 export function personAtEnd(text: string, span: Span, lexicon: Lexicon): NameSpan | null {

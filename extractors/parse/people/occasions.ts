@@ -1,12 +1,12 @@
 // Detects a remark on attendance that is about another meeting, a single vote or a single item.
 //
 //   Bo Ek was excused at the April meeting.        Ann Holm was absent for the vote.
-import { spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 
 const matchersOf = perLexicon(({ language: { attendance, meeting, presence } }) => ({
   meetings: listMatcher([...attendance.otherMeetings, ...meeting.next]),

@@ -2,15 +2,15 @@
 //
 //   Økonomichef Ida Lund deltog under punktet.        Bo Ek (items 3 and 4)
 
-import { roleInfoOf } from '../../languages/attendance/roles.ts';
-import { attendanceConfidence, attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { NameSpan } from '../../languages/names/names.ts';
-import type { ItemSegment, SectionSegment, Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { roleInfoOf } from '#extractors/languages/attendance/roles.ts';
+import { attendanceConfidence, attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import type { ItemSegment, SectionSegment, Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { attendedItems } from '../items/item-references.ts';
 import { candidateBlocks } from './candidate-blocks.ts';
 import { cueMatcher, findCues } from './cues.ts';

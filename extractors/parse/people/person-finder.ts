@@ -1,6 +1,7 @@
 // Resolves a printed name, possibly abbreviated, to an attendee.
-import type { Attendance } from '../../../schemas/record.ts';
-import { normaliseName } from '../../text/normalisation.ts';
+
+import { normaliseName } from '#extractors/text/normalisation.ts';
+import type { Attendance } from '#schemas/record.ts';
 import { bestFit, type NameKey, nameKey } from './person-match.ts';
 
 type Named = Pick<Attendance, 'id' | 'name' | 'verbatim' | 'title'>;

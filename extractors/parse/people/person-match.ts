@@ -2,10 +2,10 @@
 //
 //   Anna Q. Dahl · Anna Dahl · A Q Dahl · Dahl · Anna · AQD
 
-import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
-import { nameParticles, nameSuffixes } from '../../text/international.ts';
-import { normaliseName } from '../../text/normalisation.ts';
-import { withinOneEdit } from '../../text/similarity.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { nameParticles, nameSuffixes } from '#extractors/text/international.ts';
+import { normaliseName } from '#extractors/text/normalisation.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
 
 /** Similarity ranks; only the order matters. */
 export const fits = { same: 5, some: 4, initials: 3, surname: 2, first: 1, not: 0 } as const;

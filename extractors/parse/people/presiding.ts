@@ -1,8 +1,8 @@
 // Finds who is said to preside: "The meeting was called to order by Mayor Holm."
-import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { sentencesIn } from '../../text/sentences.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
 import { cueMatcher, findCues } from './cues.ts';
 import { peopleBeside } from './name-ends.ts';
 

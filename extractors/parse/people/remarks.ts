@@ -1,12 +1,13 @@
 // Parses remarks after a name: excused, online, arrived at 6:17, alternate for someone.
-import type { AttendanceStatus } from '../../../schemas/record.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type NameSpan, namesIn, surnameFirst } from '../../languages/names/names.ts';
-import type { RemarkMeaning } from '../../languages/word-lists/attendance-words.ts';
-import { fold } from '../../text/folding.ts';
-import { candidatePhrases, findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span } from '../../text/span.ts';
-import { findTimes } from '../../text/times.ts';
+
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type NameSpan, namesIn, surnameFirst } from '#extractors/languages/names/names.ts';
+import type { RemarkMeaning } from '#extractors/languages/word-lists/attendance-words.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { candidatePhrases, findPhrases, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import { findTimes } from '#extractors/text/times.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 
 export interface Remark {
   readonly meaning: RemarkMeaning;

@@ -1,12 +1,12 @@
 // Drops the words that remain around a name, as a second title does: "Councillors Mrs A. Holm".
 
-import { isFormOfAddress } from '../../languages/attendance/roles.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { type NameSpan, namesIn } from '../../languages/names/names.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { fold } from '../../text/folding.ts';
-import { nameParticles, nameSuffixes } from '../../text/international.ts';
-import { listMatcher, longestAt } from '../../text/phrases/matcher.ts';
+import { isFormOfAddress } from '#extractors/languages/attendance/roles.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { type NameSpan, namesIn } from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameParticles, nameSuffixes } from '#extractors/text/international.ts';
+import { listMatcher, longestAt } from '#extractors/text/phrases/matcher.ts';
 
 const titlesOf = perLexicon(({ language }) => listMatcher(language.presence.titles));
 

@@ -2,9 +2,9 @@
 //
 //   The request to discharge the board is met (15 yes, 0 no, 7 abstentions).
 
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { wordCount } from '../../text/characters.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import { countsIn } from '../votes/counts.ts';

@@ -1,8 +1,8 @@
 // Tells a sentence that decides from a question, a condition, and a report of another time or speaker.
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { findDates } from '../../text/dates.ts';
-import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { decisionMatchers, matchesExcept } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import type { Source } from './statements.ts';

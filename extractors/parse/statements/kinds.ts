@@ -1,13 +1,13 @@
 // Classifies a text unit by the first statement test that it passes.
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Ruling } from '../../languages/word-lists/result-words.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findPhrases, firstPhrase, hasPhrase, type PhraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { PhraseIndex } from '../../text/phrases/phrase-index.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
-import { overlaps } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Ruling } from '#extractors/languages/word-lists/result-words.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findPhrases, firstPhrase, hasPhrase, type PhraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { PhraseIndex } from '#extractors/text/phrases/phrase-index.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import { decisionMatchers, matchesExcept } from '../decisions/matchers.ts';
 import { isDefeat, resultMatchers, rulingIn } from '../decisions/rulings.ts';
 import { decidesOnAll } from '../decisions/subjectless.ts';

@@ -3,7 +3,7 @@
 //   Som suppleanter blev valgt:          Ek (vælges for 2 år)
 //   Ek (på valg i 2026)                  Holm (vælges for 1 år)
 //   Holm (på valg i 2027)                Begge ovenstående blev valgt.
-import type { Span } from '../../text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import type { Passage, Statement } from './statements.ts';
 

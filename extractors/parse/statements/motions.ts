@@ -3,10 +3,10 @@
 //   It was moved by Ek that:             MOTION: Member Ek   SECOND: Mayor Holm
 //   "The board adopts the policy."       That the minutes be approved as submitted.
 //    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, placedIn, type Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, placedIn, type Span } from '#extractors/text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import { voteMatchers } from '../votes/matchers.ts';

@@ -3,14 +3,14 @@
 //   Kommunstyrelsens förslag till kommunfullmäktige      Innstilling til kommunestyret      Vedtak: Kommunestyret vedtar …
 //   by the body that met, to another                     to another body                    another body is to decide
 
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { bodyNames } from '../../languages/matchers/meeting.ts';
-import type { Outcome } from '../../languages/word-lists/decision-words.ts';
-import type { SectionSegment, Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { bodyNames } from '#extractors/languages/matchers/meeting.ts';
+import type { Outcome } from '#extractors/languages/word-lists/decision-words.ts';
+import type { SectionSegment, Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { FactContext } from '../context.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';

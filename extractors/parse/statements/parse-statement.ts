@@ -1,8 +1,8 @@
 // Parses a text unit into a statement: its kind and its vote facts.
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { PhraseIndex } from '../../text/phrases/phrase-index.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { PhraseIndex } from '#extractors/text/phrases/phrase-index.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import { countsIn } from '../votes/counts.ts';

@@ -4,14 +4,14 @@
 //   Bo Ek, A31 ⇥ genvalgt          … the minutes of the ⏎ March 15 meeting        … the quote RESOLVED: That …
 //   one sentence                   one sentence                                   two
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { hasCapitals, wordCount } from '../../text/characters.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { hasCapitals, wordCount } from '#extractors/text/characters.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 

@@ -1,7 +1,7 @@
 // Defines the statement kinds and filters out discussion and fragments of tallies.
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Span } from '../../text/span.ts';
-import { overlaps } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import type { Tally } from '../votes/labelled-lists.ts';
 import type { VoteFacts } from '../votes/vote-facts.ts';

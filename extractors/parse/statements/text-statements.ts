@@ -1,10 +1,10 @@
 // Parses a span of item text into statements with their tallies.
 
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { memoised } from '../../text/memoised.ts';
-import { overlaps, type Span, spanKey } from '../../text/span.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { overlaps, type Span, spanKey } from '#extractors/text/span.ts';
 import type { FactContext } from '../context.ts';
 import { talliesIn } from '../votes/ballots.ts';
 import type { Tally } from '../votes/labelled-lists.ts';

@@ -2,14 +2,14 @@
 //
 //   • The board agreed.        Councillor Ek: I move that …        Bo Ek, A31 ⇥ genvalgt
 //     ^ unit                                 ^ unit, said by Ek     one unit
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { isLowercaseAt, wordCount } from '../../text/characters.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isLowercaseAt, wordCount } from '#extractors/text/characters.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type WordKeys, wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import { bareName } from '../votes/names.ts';

@@ -2,10 +2,10 @@
 //
 //   The club is granted 20 % of the costs. It must report on them.
 //                                                                   8 : 3
-import type { Segmented } from '../../outline/model.ts';
-import { wordCount } from '../../text/characters.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import { lonePairIn } from '../votes/lone-pairs.ts';

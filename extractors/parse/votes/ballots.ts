@@ -2,12 +2,12 @@
 //
 //   Ayes: Holm, Ek (2); Nays: (0)        For stemte: A, B og Ø (Ek, Holm)
 
-import type { NamedVote } from '../../annotations/annotation.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Layout } from '../../layout/model.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
-import { sliceOf } from '../../text/span.ts';
+import type { NamedVote } from '#extractors/annotations/annotation.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { countsIn, filledIn } from './counts.ts';
 import { listsIn, type Tally } from './labelled-lists.ts';
 import { proseVoters } from './prose-voters.ts';

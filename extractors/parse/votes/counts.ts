@@ -1,14 +1,15 @@
 // Reads the printed counts of a vote.
 //
 //   carried 6-0   ·   med 12 stemmer for og 3 imod   ·   Ayes 7, Noes 0   ·   4 out of 5 directors
-import type { Vote } from '../../../schemas/record.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { spelledNumbers } from '../../text/number-words.ts';
-import { findPhrases, hasPhrase, openingOf, type PhraseMatch } from '../../text/phrases/matcher.ts';
-import { type WordKeys, wordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
-import { wholeNumberOf } from '../../text/whole-numbers.ts';
+
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { spelledNumbers } from '#extractors/text/number-words.ts';
+import { findPhrases, hasPhrase, openingOf, type PhraseMatch } from '#extractors/text/phrases/matcher.ts';
+import { type WordKeys, wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
+import { wholeNumberOf } from '#extractors/text/whole-numbers.ts';
+import type { Vote } from '#schemas/record.ts';
 import { freeNumbers, type LabelledCount, labelledCounts, year } from './labelled-counts.ts';
 import { lonePairIn } from './lone-pairs.ts';
 import { voteMatchers } from './matchers.ts';

@@ -2,12 +2,12 @@
 // label follows it, so a run has two readings.
 //
 //   Ja: 22 Nein: 0        12 pour 3 contre        Anwesend 15 Ja 11 Nein 4        six members voted against
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { spelledNumbers } from '../../text/number-words.ts';
-import { keywordSearch } from '../../text/phrases/keyword-search.ts';
-import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, type Span } from '../../text/span.ts';
-import { wholeNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { spelledNumbers } from '#extractors/text/number-words.ts';
+import { keywordSearch } from '#extractors/text/phrases/keyword-search.ts';
+import type { WordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import { wholeNumber, wholeNumberOf } from '#extractors/text/whole-numbers.ts';
 import { type CountKey, countedAs, countersOf, optionsOf, totalsOf } from './options.ts';
 
 export interface LabelledCount extends Span {

@@ -2,17 +2,17 @@
 //
 //   Ayes: Holm, Ek (2); Nays: (0)        For stemte: A, B og Ø (Ek, Holm)
 
-import type { NamedVote, Voter } from '../../annotations/annotation.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { mayBeName } from '../../languages/names/name-gaps.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Layout } from '../../layout/model.ts';
-import { wordCount } from '../../text/characters.ts';
-import { fold } from '../../text/folding.ts';
-import { listMatcher, longestAt, wholeIn } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
-import { sliceOf, trimmed } from '../../text/span.ts';
-import { shortOrGroupedNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
+import type { NamedVote, Voter } from '#extractors/annotations/annotation.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { mayBeName } from '#extractors/languages/names/name-gaps.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { listMatcher, longestAt, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { sliceOf, trimmed } from '#extractors/text/span.ts';
+import { shortOrGroupedNumber, wholeNumberOf } from '#extractors/text/whole-numbers.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import { nextRowAt, type Part, partsOf } from './list-entries.ts';

@@ -1,11 +1,11 @@
 // Splits a list of voters into entries, and finds the row that ends it.
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Layout } from '../../layout/model.ts';
-import { fold } from '../../text/folding.ts';
-import { isSuffix, nameTailEnd } from '../../text/name-suffixes.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { isSuffix, nameTailEnd } from '#extractors/text/name-suffixes.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { isTitle } from './names.ts';
 
 export interface Part extends Span {

@@ -1,12 +1,12 @@
 // Finds the headings of lists of voters: "Ayes:", "For (52)", "Imod stemte:".
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { BallotOption } from '../../languages/word-lists/vote-words.ts';
-import { keywordSearch } from '../../text/phrases/keyword-search.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import { overlaps, placedIn, type Span } from '../../text/span.ts';
-import { shortOrGroupedNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { BallotOption } from '#extractors/languages/word-lists/vote-words.ts';
+import { keywordSearch } from '#extractors/text/phrases/keyword-search.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { type WordKeys, wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import { overlaps, placedIn, type Span } from '#extractors/text/span.ts';
+import { shortOrGroupedNumber, wholeNumberOf } from '#extractors/text/whole-numbers.ts';
 import { voteMatchers } from './matchers.ts';
 import { countersOf, leadsOf, optionsOf } from './options.ts';
 

@@ -5,14 +5,14 @@
 //   Bo Holm    M             X           Against         X       1
 //   Total              1     1
 
-import type { Voter } from '../../annotations/annotation.ts';
-import { spansIn } from '../../annotations/spans.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { BallotOption } from '../../languages/word-lists/vote-words.ts';
-import type { Layout } from '../../layout/model.ts';
-import { type Extent, headerFinder } from '../../layout/tables/column-headers.ts';
-import { boundsOf, cellsOf, rowsOf } from '../../layout/tables/table-view.ts';
-import type { Span } from '../../text/span.ts';
+import type { Voter } from '#extractors/annotations/annotation.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { BallotOption } from '#extractors/languages/word-lists/vote-words.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { type Extent, headerFinder } from '#extractors/layout/tables/column-headers.ts';
+import { boundsOf, cellsOf, rowsOf } from '#extractors/layout/tables/table-view.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import type { Tally } from './labelled-lists.ts';
 import { countedAs, optionsOf } from './options.ts';

@@ -1,6 +1,6 @@
 // Compiles the vote vocabulary of a language into phrase matchers.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
 
 export const voteMatchers = perLexicon(({ language: { decisions, details, votes, results } }: Lexicon) => ({
   motions: listMatcher(votes.motions),

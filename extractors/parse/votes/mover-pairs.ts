@@ -1,9 +1,9 @@
 // Reads the mover and seconder from a pair of names before the result.
 //
 //   The minutes were taken as read. Ann Ek/Bo Holm. Carried        (Ek – Holm) CARRIED
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { longestAt } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { longestAt } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Scope } from '../context.ts';
 import { voteMatchers } from './matchers.ts';
 import { bareName } from './names.ts';

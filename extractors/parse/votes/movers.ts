@@ -1,11 +1,11 @@
 // Finds the mover and the seconder in a sentence.
 //
 //   Motion by Ek, second by Holm to …      Ek moved … Holm seconded …      M/S Ek/Holm      Moved by Cr Ek
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, openingOf, type PhraseMatch, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, openingOf, type PhraseMatch, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { WordKeys } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { voteMatchers } from './matchers.ts';
 import { closingPair, moverPairAt } from './mover-pairs.ts';
 import { namedMotion } from './named-motions.ts';

@@ -1,9 +1,9 @@
 // Reads the names that a sentence lists directly before or after a phrase.
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { nameTailEnd } from '../../text/name-suffixes.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameTailEnd } from '#extractors/text/name-suffixes.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import { andWords, isShortForm } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
 import { afterAddress, bareName, isTitle, looksLikeName, nameAfter, nameBefore } from './names.ts';

@@ -2,8 +2,8 @@
 //
 //   EK: That the accounts be approved for payment.
 //   ^^  ~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { bareName } from './names.ts';
 
 export interface NamedMotion {

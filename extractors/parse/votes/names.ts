@@ -3,11 +3,11 @@
 //   seconded by Vice President Holm.        Board Member Ek moved to …
 //               ^^^^^^^^^^^^^^~~~~                       ~~
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { nameParticles, nameSuffixes } from '../../text/international.ts';
-import { isNameTail, isSuffix, nameTailEnd } from '../../text/name-suffixes.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameParticles, nameSuffixes } from '#extractors/text/international.ts';
+import { isNameTail, isSuffix, nameTailEnd } from '#extractors/text/name-suffixes.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** A word of a name: a capital, then letters, which may include soft hyphens and zero-width characters. */
 const nameWord = String.raw`(?:\p{Ll}{1,3}['’-]?)?\p{Lu}[\p{L}\p{M}'’.\u00AD\u200B‐‑-]{0,40}`;

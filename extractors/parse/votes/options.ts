@@ -1,10 +1,11 @@
 // Compiles the voting options of a language into one pattern, and maps printed options to their meaning.
-import type { Vote } from '../../../schemas/record.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { BallotOption } from '../../languages/word-lists/vote-words.ts';
-import { fold } from '../../text/folding.ts';
-import { phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { phrasePattern } from '../../text/phrases/syntax.ts';
+
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { BallotOption } from '#extractors/languages/word-lists/vote-words.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { phraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import type { Vote } from '#schemas/record.ts';
 
 type Rows = readonly (readonly [BallotOption, readonly string[]])[];
 

@@ -3,11 +3,11 @@
 //   Ja: 5 CDU, 4 SPD        3 votos a favor do PS, 2 do PSD e 1 contra
 //   Ja: 9 SPD               5 votos a favor do PSD e 1 contra
 
-import { byStart } from '../../annotations/spans.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { spelledNumbers } from '../../text/number-words.ts';
-import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { byStart } from '#extractors/annotations/spans.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { spelledNumbers } from '#extractors/text/number-words.ts';
+import { firstPhrase, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { andWords } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';
 import { countersOf, optionsOf, totalsOf } from './options.ts';

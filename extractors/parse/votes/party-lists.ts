@@ -2,9 +2,9 @@
 //
 //   CDA (5), D66 (1)        (4 SPD, 2 BÜNDNIS 90/DIE GRÜNEN)        PS: 5, PSD: 3
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { andWords } from './list-entries.ts';
 import { isTitle } from './names.ts';
 import { isNoVoter } from './voters.ts';

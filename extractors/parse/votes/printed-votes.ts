@@ -2,9 +2,9 @@
 //
 //   For: 7  /  Against: 2  /  Carried.        The amendment fell by 2 votes to 7.
 //   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^        ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^
-import { hull } from '../../annotations/spans.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Scope } from '../context.ts';
 import { decisionThresholds as t } from '../decisions/thresholds.ts';
 import type { Statement, StatementKind } from '../statements/statements.ts';

@@ -2,11 +2,11 @@
 //
 //   Bo Ek foreslog, at skuret males grønt. Ida Lund var enig. Forslaget blev vedtaget med 5 stemmer mod 2.
 //   ~~~~~                                                     ^^^^^^^^^
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { voteMatchers } from './matchers.ts';
 import { moversIn } from './movers.ts';
 import type { VoteFacts } from './vote-facts.ts';

@@ -2,14 +2,14 @@
 //
 //   nine votes for and two against (Holm, Ek)        with the abstention of Ms. Holm        Holm and Ek voted against
 
-import type { NamedVote } from '../../annotations/annotation.ts';
-import { disjoint, hull } from '../../annotations/spans.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { BallotOption } from '../../languages/word-lists/vote-words.ts';
-import { yesOrNo } from '../../text/international.ts';
-import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, placedIn, type Span, sliceOf } from '../../text/span.ts';
+import type { NamedVote } from '#extractors/annotations/annotation.ts';
+import { disjoint, hull } from '#extractors/annotations/spans.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { BallotOption } from '#extractors/languages/word-lists/vote-words.ts';
+import { yesOrNo } from '#extractors/text/international.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { WordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { overlaps, placedIn, type Span, sliceOf } from '#extractors/text/span.ts';
 import { withoutAside } from '../people/name-ends.ts';
 import { numberOf, type VoteCounts } from './counts.ts';
 import { inBracket } from './list-entries.ts';

@@ -1,10 +1,10 @@
 // Reads figures without labels that stand directly beside the result, majority or method of a vote.
 //
 //   The motion did not carry (2-4).        einstimmig beschlossen 5 : 0        Roll call 4 to 1        4-1 motion carried
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import type { WordKeys } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { voteMatchers } from './matchers.ts';
 

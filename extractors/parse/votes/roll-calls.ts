@@ -2,13 +2,13 @@
 //
 //   Roll call: Trustee Ek – yes, Trustee Holm – no.
 
-import type { NamedVote } from '../../annotations/annotation.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { yesOrNo } from '../../text/international.ts';
-import { keywordSearch } from '../../text/phrases/keyword-search.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import type { Span } from '../../text/span.ts';
+import type { NamedVote } from '#extractors/annotations/annotation.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { yesOrNo } from '#extractors/text/international.ts';
+import { keywordSearch } from '#extractors/text/phrases/keyword-search.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { noCounts } from './counts.ts';
 import type { Tally } from './labelled-lists.ts';
 import { voteMatchers } from './matchers.ts';

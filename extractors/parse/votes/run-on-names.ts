@@ -1,9 +1,9 @@
 // Separates voters whose names are printed without a comma between them.
 //
 //   Ayes: Holm, Lund Berg, Ek        Ayes: Holm/Lund/Berg        Councillor Holm Councillor Lund
-import type { NamedVote } from '../../annotations/annotation.ts';
-import { fold } from '../../text/folding.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { NamedVote } from '#extractors/annotations/annotation.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { attendeeKey, type Scope } from '../context.ts';
 import { isTitle } from './names.ts';
 

@@ -3,11 +3,11 @@
 //   four (4) ayes        11 (9 Ap, 2 SV) mot 16        Venstre (6) stemte imod        7 votes (78 %) for
 //   4 ayes               11 mot 16                     Venstre 6 stemte imod          7 votes for
 
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { partitives, yesOrNo } from '../../text/international.ts';
-import { spelledNumbers } from '../../text/number-words.ts';
-import type { Span } from '../../text/span.ts';
-import { wholeNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { partitives, yesOrNo } from '#extractors/text/international.ts';
+import { spelledNumbers } from '#extractors/text/number-words.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { wholeNumber, wholeNumberOf } from '#extractors/text/whole-numbers.ts';
 import { inBracket } from './list-entries.ts';
 import { countersOf, optionsOf, wordsOf } from './options.ts';
 import { partyCountsIn, type Replacement } from './party-counts.ts';

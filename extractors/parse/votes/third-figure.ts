@@ -2,11 +2,11 @@
 //
 //   Carried 4-2-1 (Ek abstained).        Carried 6-1-1 (Holm absent).
 
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { BallotOption } from '../../languages/word-lists/vote-words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { BallotOption } from '#extractors/languages/word-lists/vote-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
 import { occasionOf } from '../people/occasions.ts';
 import type { VoteCounts } from './counts.ts';
 import { voteMatchers } from './matchers.ts';

@@ -1,9 +1,9 @@
 // Reads whether more people may vote than the attendance lists.
 //
 //   Annual General Meeting        Present: Ann Holm, Bo Ek and 40 members        The postal ballot was counted.
-import type { SourceText } from '../../outline/model.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { SourceText } from '#extractors/outline/model.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { voteMatchers } from './matchers.ts';
 
 /** How many more, by the words of the opening or of the vote's item. Infinity if they give no number. */

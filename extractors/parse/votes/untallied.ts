@@ -1,8 +1,8 @@
 // Finds a mover and seconder who are printed beside a decision that has no tally or result.
 //
 //   The minutes were approved. Prop: AQ 2nd: BF
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Scope } from '../context.ts';
 import { rulingIn } from '../decisions/rulings.ts';
 import { statementsIn } from '../statements/text-statements.ts';

@@ -5,12 +5,12 @@
 //           10      8     2      Resolved:
 //                                The roof is renewed.
 
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { BallotOption } from '../../languages/word-lists/vote-words.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import { type Layout, type Line, right } from '../../layout/model.ts';
-import { fold } from '../../text/folding.ts';
-import type { Span } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { BallotOption } from '#extractors/languages/word-lists/vote-words.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { type Layout, type Line, right } from '#extractors/layout/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import { countedAs, optionsOf } from './options.ts';
 import { rowsOf } from './voter-columns.ts';

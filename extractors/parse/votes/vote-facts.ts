@@ -1,11 +1,11 @@
 // Collects the facts of a vote from its sentences: result, majority, method, movers, counts and ballots.
 
-import type { NamedVote } from '../../annotations/annotation.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { VoteMajority, VoteMethod, VoteResult } from '../../languages/word-lists/vote-words.ts';
-import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '../../text/phrases/matcher.ts';
-import type { WordKeys } from '../../text/phrases/word-keys.ts';
-import { overlaps, placedIn, type Span, sliceOf } from '../../text/span.ts';
+import type { NamedVote } from '#extractors/annotations/annotation.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { VoteMajority, VoteMethod, VoteResult } from '#extractors/languages/word-lists/vote-words.ts';
+import { findPhrases, firstPhrase, hasPhrase, type PhraseMatch } from '#extractors/text/phrases/matcher.ts';
+import type { WordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { overlaps, placedIn, type Span, sliceOf } from '#extractors/text/span.ts';
 import { onlyWordsMotion } from '../decisions/motion-wording.ts';
 import { isEmptyField } from '../empty-fields.ts';
 import { countsIn, filledIn, noCounts, type VoteCounts } from './counts.ts';

@@ -3,10 +3,10 @@
 //   For   Against   Abstained
 //   5     1         0
 
-import { columnKindOf } from '../../languages/attendance/labels.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Span } from '../../text/span.ts';
-import { wholeNumber, wholeNumberOf } from '../../text/whole-numbers.ts';
+import { columnKindOf } from '#extractors/languages/attendance/labels.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { wholeNumber, wholeNumberOf } from '#extractors/text/whole-numbers.ts';
 import { noCounts, type VoteCounts } from './counts.ts';
 import type { Tally } from './labelled-lists.ts';
 import { type CountKey, countedAs, countersOf, optionsOf, totalsOf } from './options.ts';

@@ -3,13 +3,13 @@
 //   Ek moved to sell the boat. Holm seconded. Motion carried 5-0.
 //   ~~                         ~~~~           ^^^^^^^^^^^^^^^^^^^
 
-import type { Vote } from '../../../schemas/record.ts';
-import { countedOptions, passagesOf, ruleOf, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { hull, itemIndexAt, lastHeadingAt, overlap, sharedLength } from '../../annotations/spans.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
-import { sliceOf } from '../../text/span.ts';
+import { countedOptions, passagesOf, ruleOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, itemIndexAt, lastHeadingAt, overlap, sharedLength } from '#extractors/annotations/spans.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import type { Vote } from '#schemas/record.ts';
 import type { Scope } from '../context.ts';
 import { resultMatchers, rulingIn } from '../decisions/rulings.ts';
 import type { Statement } from '../statements/statements.ts';

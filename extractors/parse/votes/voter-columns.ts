@@ -3,13 +3,13 @@
 //   Ayes (3)      Noes (1)
 //   Holm          Lund
 //   Ek, Berg
-import type { Voter } from '../../annotations/annotation.ts';
-import { hull } from '../../annotations/spans.ts';
-import type { BallotOption } from '../../languages/word-lists/vote-words.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Line } from '../../layout/model.ts';
-import type { PreparedText } from '../../outline/prepared-text.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Voter } from '#extractors/annotations/annotation.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import type { BallotOption } from '#extractors/languages/word-lists/vote-words.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import type { PreparedText } from '#extractors/outline/prepared-text.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { noCounts } from './counts.ts';
 import { type Tally, tellsResult } from './labelled-lists.ts';
 import { partsOf } from './list-entries.ts';

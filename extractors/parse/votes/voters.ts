@@ -1,11 +1,11 @@
 // Reads the voters in one entry of a list.
 
-import type { NamedVote, Voter } from '../../annotations/annotation.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { isNameTail } from '../../text/name-suffixes.ts';
-import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import type { NamedVote, Voter } from '#extractors/annotations/annotation.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { isNameTail } from '#extractors/text/name-suffixes.ts';
+import { firstPhrase, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
 import { inBracket, partsOf } from './list-entries.ts';
 import { voteMatchers } from './matchers.ts';

@@ -1,12 +1,12 @@
 // Builds the vote of the record, with its result and whether counts and names agree.
 
-import type { Ballot, Vote } from '../../../schemas/record.ts';
-import type { NamedVote } from '../../annotations/annotation.ts';
-import { united } from '../../annotations/spans.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { NamedVote } from '#extractors/annotations/annotation.ts';
+import { united } from '#extractors/annotations/spans.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Ballot, Vote } from '#schemas/record.ts';
 import { attendeeKey, type FactContext, type Scope } from '../context.ts';
 import { decisionMatchers } from '../decisions/matchers.ts';
 import { noCounts, numberOf, type VoteCounts } from './counts.ts';

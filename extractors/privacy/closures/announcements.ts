@@ -3,10 +3,10 @@
 //   It was resolved that the public be excluded for items 16 and 17.
 //   The Chair proposed to exclude the press later in the meeting.
 
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import type { Signal } from '../../languages/closures/signals.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import type { Signal } from '#extractors/languages/closures/signals.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import { isFullyListed, numberOf, referencedItems } from './item-references.ts';
 import type { Scanned, ScannedItem } from './source.ts';
 

@@ -1,6 +1,7 @@
 // Finds the names of withheld items and attachments where other text repeats them.
-import type { Item, MinutesRecord } from '../../../schemas/record.ts';
-import { signalOf } from '../../languages/closures/signals.ts';
+
+import { signalOf } from '#extractors/languages/closures/signals.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 
 /** Shorter names are ordinary words that other sentences need. */
 const minNameLength = 8;

@@ -1,7 +1,7 @@
 // Decides which text of a record is closed.
-import type { Closure } from '../../../schemas/closure.ts';
-import type { Evidence } from '../../../schemas/evidence.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { uncheckedPages } from './unchecked.ts';
 import type { Reason } from './withheld.ts';
 

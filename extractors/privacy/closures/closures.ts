@@ -1,9 +1,10 @@
 // Determines which items of a record are closed to the public, and why.
-import type { Closure } from '../../../schemas/closure.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import type { FurnitureKind, Layout } from '../../layout/model.ts';
+
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { FurnitureKind, Layout } from '#extractors/layout/model.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { type Finding, Findings } from './findings.ts';
 import { scanHeader, scanStamps } from './header-closures.ts';
 import { scanItem } from './item-closures.ts';

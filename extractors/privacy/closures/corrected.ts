@@ -1,9 +1,10 @@
 // Determines what is closed after corrections. Text that was withheld before them stays so until a correction opens it.
-import type { Closure } from '../../../schemas/closure.ts';
-import type { Attachment, MinutesRecord, Review } from '../../../schemas/record.ts';
-import { itemSpan, overlap } from '../../annotations/spans.ts';
-import type { AccessChange, AppliedCorrections, EarlierAccess, MinutesFacts } from '../../assemble/facts.ts';
-import type { Span } from '../../text/span.ts';
+
+import { itemSpan, overlap } from '#extractors/annotations/spans.ts';
+import type { AccessChange, AppliedCorrections, EarlierAccess, MinutesFacts } from '#extractors/assemble/facts.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { Attachment, MinutesRecord, Review } from '#schemas/record.ts';
 
 /** `record` was made from `facts` and has its closures. Adds `review`. */
 export function withCorrectedAccess(

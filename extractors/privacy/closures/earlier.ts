@@ -1,16 +1,16 @@
 // Notes what is closed under the sources so far as spans of its text, so that it stays closed whatever a higher source changes.
 
-import type { AttachmentAnnotation, DecisionAnnotation } from '../../annotations/annotation.ts';
-import { merge } from '../../annotations/merge.ts';
-import { hull, itemSpan } from '../../annotations/spans.ts';
-import type { Annotated } from '../../assemble/draft.ts';
-import type { EarlierAccess } from '../../assemble/facts.ts';
-import { itemHeads } from '../../assemble/items.ts';
-import { outlineOf } from '../../assemble/outline.ts';
-import { itemAt } from '../../assemble/placement.ts';
-import { attachmentValues } from '../../parse/attachments/values.ts';
-import { nameOf } from '../../parse/people/entries.ts';
-import type { Span } from '../../text/span.ts';
+import type { AttachmentAnnotation, DecisionAnnotation } from '#extractors/annotations/annotation.ts';
+import { merge } from '#extractors/annotations/merge.ts';
+import { hull, itemSpan } from '#extractors/annotations/spans.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import type { EarlierAccess } from '#extractors/assemble/facts.ts';
+import { itemHeads } from '#extractors/assemble/items.ts';
+import { outlineOf } from '#extractors/assemble/outline.ts';
+import { itemAt } from '#extractors/assemble/placement.ts';
+import { attachmentValues } from '#extractors/parse/attachments/values.ts';
+import { nameOf } from '#extractors/parse/people/entries.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { scanRecord } from './closures.ts';
 import { withInheritedClosures } from './inherited.ts';
 import { withheldItems } from './withheld.ts';

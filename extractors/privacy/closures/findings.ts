@@ -1,6 +1,7 @@
 // Collects the closures of a document while it is scanned.
-import type { Closure } from '../../../schemas/closure.ts';
-import type { Span } from '../../text/span.ts';
+
+import type { Span } from '#extractors/text/span.ts';
+import type { Closure } from '#schemas/closure.ts';
 
 /** A closure whose wording has not been converted to evidence. */
 export interface Finding extends Omit<Closure, 'evidence'> {

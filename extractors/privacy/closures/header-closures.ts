@@ -4,12 +4,12 @@
 //   Lukkede punkter           ← agenda: closes the items listed below it
 //   5. Salg af grund
 
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { isOpening, signalOf } from '../../languages/closures/signals.ts';
-import { statementsIn } from '../../parse/closures/statements.ts';
-import { fold } from '../../text/folding.ts';
-import { wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { isOpening, signalOf } from '#extractors/languages/closures/signals.ts';
+import { statementsIn } from '#extractors/parse/closures/statements.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { noteAround } from './other-meeting.ts';

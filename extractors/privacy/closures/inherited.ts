@@ -1,9 +1,9 @@
 // Carries closures over to another outline of the same text, so that changing the headings never opens anything.
 
-import type { Closure } from '../../../schemas/closure.ts';
-import { itemSpan, overlapIndex } from '../../annotations/spans.ts';
-import type { MinutesFacts, PlacedClosure } from '../../assemble/facts.ts';
-import type { Span } from '../../text/span.ts';
+import { itemSpan, overlapIndex } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts, PlacedClosure } from '#extractors/assemble/facts.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Closure } from '#schemas/closure.ts';
 import type { ScannedItem } from './source.ts';
 import { withheldItems } from './withheld.ts';
 

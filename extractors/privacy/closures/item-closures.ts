@@ -4,15 +4,15 @@
 //   It was resolved that the swings be repaired.
 //   PART II - EXEMPT ITEMS         ← closes the following items. Item 2 stays open, unless more text follows here.
 
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { isOpening, type Signal } from '../../languages/closures/signals.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { statementsIn } from '../../parse/closures/statements.ts';
-import { tableValuesIn } from '../../parse/closures/table-values.ts';
-import { wordCount } from '../../text/characters.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { isOpening, type Signal } from '#extractors/languages/closures/signals.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { statementsIn } from '#extractors/parse/closures/statements.ts';
+import { tableValuesIn } from '#extractors/parse/closures/table-values.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';

@@ -2,9 +2,9 @@
 //
 //   Punkt 3, 5 og 7-9 blev behandlet for lukkede døre.
 
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, wholeIn } from '../../text/phrases/matcher.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import type { Scanned, ScannedItem } from './source.ts';
 
 /** A number and the comma, dash or short word before it. */

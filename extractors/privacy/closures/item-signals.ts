@@ -1,6 +1,6 @@
 // Reads what a title or sentence of an item says about closure, in the light of the text around it.
 
-import { isOpening, type Signal, signalOf } from '../../languages/closures/signals.ts';
+import { isOpening, type Signal, signalOf } from '#extractors/languages/closures/signals.ts';
 import { isHeldBeforehand } from './other-meeting.ts';
 import { namesEarlierMinutes } from './private-minutes.ts';
 import { approvesClosedMinutes } from './session-end.ts';

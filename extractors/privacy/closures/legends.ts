@@ -4,11 +4,11 @@
 //   Key: P = public, C = confidential
 //   Items marked * are exempt.
 
-import { closedWordsIn } from '../../languages/closures/harmless.ts';
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span } from '../../text/span.ts';
+import { closedWordsIn } from '#extractors/languages/closures/harmless.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
 
 export interface Legend extends Span {
   /** The symbols of closed and of open items. */

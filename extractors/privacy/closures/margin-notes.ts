@@ -2,8 +2,8 @@
 //
 //   It was resolved that the lease of the hall be      Part II
 //   ended in the autumn.
-import { spansIn } from '../../annotations/spans.ts';
-import type { Span } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Source } from './source.ts';
 
 /** The notes in the margin, and the cells to the right of a wrapped paragraph. */

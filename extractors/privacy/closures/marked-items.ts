@@ -1,13 +1,13 @@
 // Applies legends and mixed statuses: they close the items with a symbol, and not the whole document.
-import { overlapIndex } from '../../annotations/spans.ts';
-import { blanked, harmlessIn, linesOf, maxFormLine, titleWords } from '../../languages/closures/harmless.ts';
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { isOpening, signalOf } from '../../languages/closures/signals.ts';
-import type { Layout } from '../../layout/model.ts';
-import { fold } from '../../text/folding.ts';
-import { memoised } from '../../text/memoised.ts';
-import { startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import { blanked, harmlessIn, linesOf, maxFormLine, titleWords } from '#extractors/languages/closures/harmless.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { isOpening, signalOf } from '#extractors/languages/closures/signals.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Findings } from './findings.ts';
 import { bothOptionsIn, type Legend, legendIn } from './legends.ts';
 import type { ItemText, Source } from './source.ts';

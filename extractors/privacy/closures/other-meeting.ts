@@ -4,13 +4,19 @@
 //   MINUTES OF THE MEETING OF THE COUNCIL                                                       ← open from here
 //   Present: …
 
-import { closedWordsIn, linesOf, titleWords } from '../../languages/closures/harmless.ts';
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import type { Signal } from '../../languages/closures/signals.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, phraseMatcher, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { closedWordsIn, linesOf, titleWords } from '#extractors/languages/closures/harmless.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import type { Signal } from '#extractors/languages/closures/signals.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  listMatcher,
+  phraseMatcher,
+  startsWithPhrase,
+} from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { clockTime } from './announcements.ts';
 import type { Source } from './source.ts';
 

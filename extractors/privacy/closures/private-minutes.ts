@@ -3,17 +3,17 @@
 //   2. Minutes of the Private Council Meeting       2. Minutes of the Private Council Meeting
 //   Moved by Quill that they be adopted.            Moved by Quill that the claim be settled.   ← closed from here
 
-import { detailWords } from '../../assemble/details/words.ts';
-import { blanked } from '../../languages/closures/harmless.ts';
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import { mentions } from '../../meetings/cues.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { findDates } from '../../text/dates.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, openingOf, wholeIn } from '../../text/phrases/matcher.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import { blanked } from '#extractors/languages/closures/harmless.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import { mentions } from '#extractors/meetings/cues.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher, openingOf, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import { approvals } from './session-end.ts';
 import type { ItemText } from './source.ts';
 

@@ -3,12 +3,12 @@
 //   That we resume to an open public meeting. Carried.
 //   The board moved out of closed session at 8:40 pm.
 
-import { detailWords } from '../../assemble/details/words.ts';
-import { blanked } from '../../languages/closures/harmless.ts';
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { countsIn, filledIn, noCounts, type VoteCounts } from '../../parse/votes/counts.ts';
-import { fold } from '../../text/folding.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import { blanked } from '#extractors/languages/closures/harmless.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { countsIn, filledIn, noCounts, type VoteCounts } from '#extractors/parse/votes/counts.ts';
+import { fold } from '#extractors/text/folding.ts';
 import {
   findPhrases,
   hasPhrase,
@@ -17,8 +17,8 @@ import {
   type PhraseMatcher,
   phraseMatcher,
   wholeIn,
-} from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
+} from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
 import { clockTime } from './announcements.ts';
 
 /** Characters that leave room for a date, but not for business. */

@@ -3,16 +3,17 @@
 //   Det vedtoges at yde Hjælp til Huslejen.     ← closed
 //   Klitby Sogneraad den 8/10 1942              ← the body, and the attendees
 //   Anders Holm   Peter Lund
-import type { Evidence } from '../../../schemas/evidence.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { hull, overlap } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { nameWordsOf } from '../../languages/names/name-words.ts';
-import type { Line } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+
+import { hull, overlap } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { closedTextTest, signatureMark } from './closed-text.ts';
 import { withheldItems } from './withheld.ts';
 

@@ -1,11 +1,11 @@
 // The input of closure detection. It is built from a record, so that stored records can be checked without their PDF.
 
-import type { Attendance, Item, Meeting } from '../../../schemas/record.ts';
-import type { ClosedAnnotation } from '../../annotations/annotation.ts';
-import type { EarlierAccess, Printed } from '../../assemble/facts.ts';
-import { borrowedTitleRule } from '../../assemble/titles.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { Span } from '../../text/span.ts';
+import type { ClosedAnnotation } from '#extractors/annotations/annotation.ts';
+import type { EarlierAccess, Printed } from '#extractors/assemble/facts.ts';
+import { borrowedTitleRule } from '#extractors/assemble/titles.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Attendance, Item, Meeting } from '#schemas/record.ts';
 
 export interface ItemText {
   readonly item: ScannedItem;

@@ -1,7 +1,7 @@
 // Turns closing wording that the tagger found into signals. The phrase lists come first, since they know what is public.
-import { overlap } from '../../annotations/spans.ts';
-import type { Signal } from '../../languages/closures/signals.ts';
-import type { Span } from '../../text/span.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import type { Signal } from '#extractors/languages/closures/signals.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Source } from './source.ts';
 
 const kinds = { item: 'item-marker', following: 'closing', document: 'whole-document' } as const;

@@ -1,6 +1,6 @@
 // Decides what is withheld because a scan was not checked for blacked-out words. The review app uses this module too.
-import type { Closure } from '../../../schemas/closure.ts';
-import type { Item, MinutesRecord } from '../../../schemas/record.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { type Reason, withheldItems } from './withheld.ts';
 
 /** The numbers of the pages that were neither checked nor released by a reviewer. */

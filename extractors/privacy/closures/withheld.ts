@@ -1,7 +1,7 @@
 // Decides which items of a record are withheld from the public.
 
-import type { Closure } from '../../../schemas/closure.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Scanned, ScannedItem } from './source.ts';
 
 export type Reason = `closed-${Closure['scope'] | 'parent' | 'attachment'}` | 'possibly-closed' | 'mask-unanchored';

@@ -1,11 +1,11 @@
 // Finds the other ways in which a masked address may be printed: its house number beside the main word of its street.
 //
 //   Søndre Strandvej 41      Sdr. Strandvej nr. 41        14 Orchard Road      14 N. Orchard, Orchard Rd. 14
-import { hull } from '../../annotations/spans.ts';
-import { lexiconFor } from '../../languages/closures/phrases.ts';
-import { normaliseName } from '../../text/normalisation.ts';
-import { withinOneEdit } from '../../text/similarity.ts';
-import { sliceOf } from '../../text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { normaliseName } from '#extractors/text/normalisation.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { Match, WordedText } from './person-names.ts';
 import { inflectionTest, isSameStreetWord, type NameWord, nameWordsIn } from './spellings.ts';
 import { homeAddressesIn } from './street-addresses.ts';

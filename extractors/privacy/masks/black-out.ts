@@ -1,6 +1,6 @@
 // Replaces masked passages of a text by black blocks.
 
-import type { Span } from '../../text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Offsets stay as they are, and so do the breaks between paragraphs and cells. */
 export function blackOut(text: string, spans: readonly Span[]): string {

@@ -1,14 +1,14 @@
 // Finds e-mail addresses and telephone numbers, which a reviewer may want to mask.
 import { type CountryCode, isSupportedCountry, parsePhoneNumberFromString } from 'libphonenumber-js/max';
-import { byStart, disjoint, sharedLength } from '../../annotations/spans.ts';
-import { accessPhrases, lexiconFor } from '../../languages/closures/phrases.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Layout } from '../../layout/model.ts';
-import { moneyIn } from '../../parse/amounts/amounts.ts';
-import { fold } from '../../text/folding.ts';
-import { localDialling, numberWord } from '../../text/international.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { byStart, disjoint, sharedLength } from '#extractors/annotations/spans.ts';
+import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { localDialling, numberWord } from '#extractors/text/international.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export interface Contact extends Span {
   readonly kind: 'email' | 'phone';

@@ -1,9 +1,10 @@
 // Finds the street addresses that are printed with a person, whatever the matter.
 //
 //   Mrs Hester Quill of 14 Orchard Row asked about the drains.      Visitors: Dee Ure, 17 Elm Street
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { lexiconFor } from '../../languages/closures/phrases.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { sentencesByItem } from './references.ts';
 import { homeAddressesIn } from './street-addresses.ts';
 

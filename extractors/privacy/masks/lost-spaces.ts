@@ -2,9 +2,9 @@
 //
 //   A complaint byMiriamYardley, and a letter from Julian Trimbleabout the pond.
 //                 ^     ^                                        ^
-import { nameWordsOf } from '../../languages/names/name-words.ts';
-import { nameParticles, surnameEndings } from '../../text/international.ts';
-import { normaliseName } from '../../text/normalisation.ts';
+import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import { nameParticles, surnameEndings } from '#extractors/text/international.ts';
+import { normaliseName } from '#extractors/text/normalisation.ts';
 import { wholeWords } from './occurrences.ts';
 import { isTitle, type Match, type PersonName, personNameOf, type WordedText } from './person-names.ts';
 import { contracted, inflectedKeys, lexiconsFor, type NameWord, nameWordsIn } from './spellings.ts';

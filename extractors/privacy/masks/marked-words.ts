@@ -1,12 +1,13 @@
 // Masks the words that OCR read through a marker or tape, until a person decides whether they are meant to be hidden.
-import type { Issue } from '../../../schemas/codes.ts';
-import type { Review } from '../../../schemas/record.ts';
-import { hull } from '../../annotations/spans.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import type { Layout, PlacedWord } from '../../layout/model.ts';
-import { runsOf } from '../../text/runs.ts';
-import type { Span } from '../../text/span.ts';
+
+import { hull } from '#extractors/annotations/spans.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { Layout, PlacedWord } from '#extractors/layout/model.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { Review } from '#schemas/record.ts';
 
 type Masks = NonNullable<Review['masks']>;
 

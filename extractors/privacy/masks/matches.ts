@@ -1,8 +1,8 @@
 // Finds where a masked quote occurs in a text, and how certain each place is.
 
-import { overlap } from '../../annotations/spans.ts';
-import { withinOneEdit } from '../../text/similarity.ts';
-import type { Span } from '../../text/span.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { addressVariants } from './address-variants.ts';
 import { addressesIn } from './contacts.ts';
 import { withLostSpaces } from './lost-spaces.ts';

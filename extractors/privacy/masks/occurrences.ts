@@ -1,9 +1,9 @@
 // Finds the letters of a masked passage in a text, despite spacing and OCR errors.
 
-import { type Token, textKey, tokenize } from '../../annotations/quotes.ts';
-import { byStart, overlap } from '../../annotations/spans.ts';
-import { lexiconFor } from '../../languages/closures/phrases.ts';
-import type { Span } from '../../text/span.ts';
+import { type Token, textKey, tokenize } from '#extractors/annotations/quotes.ts';
+import { byStart, overlap } from '#extractors/annotations/spans.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Letters of a quote for each letter that may differ. Shorter names are compared word by word, in matches.ts. */
 const lettersPerEdit = 12;

@@ -1,10 +1,10 @@
 // Finds a masked quote on the pages: also where it wraps in a table cell, and where OCR may have misread it.
-import { hull } from '../../annotations/spans.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import { enclosing, type Layout, type Line, right } from '../../layout/model.ts';
-import { memoised } from '../../text/memoised.ts';
-import { runsOf } from '../../text/runs.ts';
-import type { Span } from '../../text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { enclosing, type Layout, type Line, right } from '#extractors/layout/model.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { covers, matchesIn, type Searchable, searchable } from './matches.ts';
 import type { Match } from './person-names.ts';
 import { uncorrectedText } from './uncorrected-text.ts';

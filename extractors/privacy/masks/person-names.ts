@@ -1,10 +1,11 @@
 // Finds the ways in which minutes name a person: "Amy J. Cole", "Cole, Amy", "Mrs Cole", "a.cole@example.org".
-import type { DoubtfulMatch } from '../../../schemas/edits/masks.ts';
-import { nameWordsOf } from '../../languages/names/name-words.ts';
-import { fold } from '../../text/folding.ts';
-import { nameParticles } from '../../text/international.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+
+import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameParticles } from '#extractors/text/international.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { DoubtfulMatch } from '#schemas/edits/masks.ts';
 import { contracted, inflectionTest, isSameWord, lexiconsFor, type NameWord, nameWordsIn } from './spellings.ts';
 
 export interface Match extends Span {

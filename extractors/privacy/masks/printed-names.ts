@@ -1,11 +1,11 @@
 // Finds what looks like the name of a person in a sentence, without knowing who is meant.
-import { overlap } from '../../annotations/spans.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { nameWordsOf } from '../../languages/names/name-words.ts';
-import { fold } from '../../text/folding.ts';
-import { nameParticles } from '../../text/international.ts';
-import { findPhrases, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameParticles } from '#extractors/text/international.ts';
+import { findPhrases, hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { privacyMatchers } from './privacy-matchers.ts';
 
 export interface PrintedName extends Span {

@@ -1,6 +1,6 @@
 // Compiles the word lists that find private people and sensitive subjects.
-import { perLexicon } from '../../languages/lexicon.ts';
-import { listMatcher, phraseMatcher } from '../../text/phrases/matcher.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
 
 export const privacyMatchers = perLexicon(({ language: { privacy, attendance } }) => ({
   subjects: phraseMatcher(privacy.subjects),

@@ -1,13 +1,14 @@
 // Divides minutes into sentences, and finds the private people whom each one names or gives an address of.
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { byStart, hull, overlap } from '../../annotations/spans.ts';
-import { lexiconFor } from '../../languages/closures/phrases.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { nameParticles } from '../../text/international.ts';
-import { findPhrases, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { byStart, hull, overlap } from '#extractors/annotations/spans.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameParticles } from '#extractors/text/international.ts';
+import { findPhrases, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { sourceOf } from '../closures/source.ts';
 import { namesIn, type PrintedName } from './printed-names.ts';
 import { privacyMatchers } from './privacy-matchers.ts';

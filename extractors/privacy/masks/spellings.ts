@@ -1,10 +1,10 @@
 // Compares the words of names across spellings (Bjørn, Bjoern, BJORN) and inflections (Lahti, Lahden).
 
-import { lexiconFor } from '../../languages/closures/phrases.ts';
-import { lexicons } from '../../languages/languages.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { normaliseName } from '../../text/normalisation.ts';
-import type { Span } from '../../text/span.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { normaliseName } from '#extractors/text/normalisation.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export interface NameWord extends Span {
   readonly printed: string;

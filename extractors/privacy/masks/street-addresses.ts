@@ -1,9 +1,9 @@
 // Finds the addresses of homes: "Kirkebakken 14", "14 Church Lane", "3, rue des Lilas", "calle Mayor, 5", "flat 4".
-import { byStart, disjoint } from '../../annotations/spans.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { byStart, disjoint } from '#extractors/annotations/spans.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { privacyMatchers } from './privacy-matchers.ts';
 
 export interface Address extends Span {

@@ -2,12 +2,13 @@
 //
 //   Naboen Karen Holm, Kirkebakken 14, har klaget. Hun lider af astma.
 //          ^ no attendee ^ her address             ^ she ^ health
-import { type PersonalSubject, personalSubject } from '../../../schemas/edits/masks.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { byStart, hull } from '../../annotations/spans.ts';
-import { lexiconFor } from '../../languages/closures/phrases.ts';
-import { fold } from '../../text/folding.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { byStart, hull } from '#extractors/annotations/spans.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { type PersonalSubject, personalSubject } from '#schemas/edits/masks.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { privacyMatchers } from './privacy-matchers.ts';
 import { phrasesIn, type Reference, type Sentence, sentencesByItem, touches } from './references.ts';
 import type { Address } from './street-addresses.ts';

@@ -1,6 +1,6 @@
 // Restores the text as OCR read it, so that a corrected spelling cannot take a name out of a mask's reach.
-import type { Layout } from '../../layout/model.ts';
-import type { Span } from '../../text/span.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export interface UncorrectedText {
   readonly text: string;

@@ -1,10 +1,10 @@
 // Finds identity numbers by their label, whatever their format or checksum.
 //
 //   cpr-nr. 06.01.90-0006        National Insurance number is QQ 12 34 56 C        0201900002 (CPR)
-import { accessPhrases } from '../../languages/closures/phrases.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { accessPhrases } from '#extractors/languages/closures/phrases.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Digits with separators or letters between them, and optional capitals around them. */
 const candidate =

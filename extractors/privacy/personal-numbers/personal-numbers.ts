@@ -1,10 +1,11 @@
 // Canonical text → personal numbers with a valid checksum, which should not be published.
 //
 //   070761-4285   (a Danish CPR number made up to fit its checksum)
-import type { Issue } from '../../../schemas/codes.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import type { Segmented } from '../../outline/model.ts';
+
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Issue } from '#schemas/codes.ts';
 import { personalNumbersIn } from './personal-number-forms.ts';
 
 /** Points out personal numbers without repeating them; those that only look like one are masked in public exports. */

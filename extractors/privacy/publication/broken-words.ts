@@ -3,11 +3,11 @@
 //
 //   the new foot-      Grants were        footpath  →  foot, path
 //   path is long       paid in May        footgrants  →  foot, grants
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
-import type { Layout } from '../../layout/model.ts';
-import { endsBroken } from '../../layout/word-breaks.ts';
-import { type TextWord, wordsIn } from '../../text/word-changes.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { endsBroken } from '#extractors/layout/word-breaks.ts';
+import { type TextWord, wordsIn } from '#extractors/text/word-changes.ts';
 
 interface WordOnPage {
   readonly key: string;

@@ -1,16 +1,16 @@
 // Checks that a meeting shows the public no text that was withheld or missing when it was cleared for publication.
 
-import type { Unpublished } from '../../../schemas/edits/clearance.ts';
-import type { MeetingRange } from '../../../schemas/edits/input.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { resolveInMeeting } from '../../annotations/clipping.ts';
-import { tokensOf } from '../../annotations/quotes.ts';
-import { hull, overlap, spansIn } from '../../annotations/spans.ts';
-import type { Clearance } from '../../assemble/facts.ts';
-import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
-import type { Layout } from '../../layout/model.ts';
-import { isInRange, positionAt } from '../../meetings/position.ts';
-import type { Span } from '../../text/span.ts';
+import { resolveInMeeting } from '#extractors/annotations/clipping.ts';
+import { tokensOf } from '#extractors/annotations/quotes.ts';
+import { hull, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import type { Clearance } from '#extractors/assemble/facts.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { isInRange, positionAt } from '#extractors/meetings/position.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Unpublished } from '#schemas/edits/clearance.ts';
+import type { MeetingRange } from '#schemas/edits/input.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { closedTextTest, isClosedDocument } from '../closures/closed-text.ts';
 import { withheldItems } from '../closures/withheld.ts';
 

@@ -1,6 +1,6 @@
 // Finds what of a record is closed, whether by its wording, by a person or for want of a check.
-import type { Closure } from '../../../schemas/closure.ts';
-import type { Item, MinutesRecord } from '../../../schemas/record.ts';
+import type { Closure } from '#schemas/closure.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { closedTextTest, isClosedDocument } from '../closures/closed-text.ts';
 import { uncheckedPages, unpublishedItems } from '../closures/unchecked.ts';
 import type { Reason } from '../closures/withheld.ts';

@@ -3,12 +3,13 @@
 //   The Board met in closed session first. A bill was read.    ┐ a remark, up to the reopening
 //   The Board returned to open session at 7 pm.                ┘
 //   1. Roads
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { blanked, harmlessIn } from '../../languages/closures/harmless.ts';
-import { lexiconFor } from '../../languages/closures/phrases.ts';
-import { isOpening, signalOf } from '../../languages/closures/signals.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { blanked, harmlessIn } from '#extractors/languages/closures/harmless.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { isOpening, signalOf } from '#extractors/languages/closures/signals.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { closuresOf } from '../closures/closures.ts';
 import { closedPartsOf } from './closed-parts.ts';
 import { linesOutsideItems, paragraphsIn } from './outside-lines.ts';

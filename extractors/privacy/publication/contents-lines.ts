@@ -5,10 +5,10 @@
 //   Item 2   Grievance of the clerk ..... 4      hidden, with its number and page
 //   Item 3   Flowers on the green and in t 5     an open title that is cut off, or wraps
 
-import type { Item, MinutesRecord } from '../../../schemas/record.ts';
-import { lexiconFor } from '../../languages/closures/phrases.ts';
-import { pageWords } from '../../layout/furniture/page-labels.ts';
-import type { Layout, Line } from '../../layout/model.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { pageWords } from '#extractors/layout/furniture/page-labels.ts';
+import type { Layout, Line } from '#extractors/layout/model.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 
 /** Lines of one title, and lines between a heading and the first open entry. */
 const maxLines = 8;

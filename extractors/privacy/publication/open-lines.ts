@@ -1,12 +1,12 @@
 // Decides which printed lines of a meeting are public. If anything is closed, only lines known to be open are.
 
-import type { Item, MinutesRecord } from '../../../schemas/record.ts';
-import { overlap } from '../../annotations/spans.ts';
-import { isOpening, signalOf } from '../../languages/closures/signals.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
-import type { FurnitureKind, Layout, Line } from '../../layout/model.ts';
-import type { Span } from '../../text/span.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
+import { isOpening, signalOf } from '#extractors/languages/closures/signals.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import type { FurnitureKind, Layout, Line } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import type { ClosedParts } from './closed-parts.ts';
 import type { Remark } from './closed-remarks.ts';
 import { contentsLines } from './contents-lines.ts';

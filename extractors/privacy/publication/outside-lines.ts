@@ -1,6 +1,7 @@
 // Finds the text that belongs to no item: the header, appendices, or a whole document without items.
-import type { Item, MinutesRecord } from '../../../schemas/record.ts';
-import type { Span } from '../../text/span.ts';
+
+import type { Span } from '#extractors/text/span.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 
 /** The lines of the body that are outside all items. Running headers follow the form feed, and are left out. */
 export function linesOutsideItems({ items }: MinutesRecord, text: string): Span[] {

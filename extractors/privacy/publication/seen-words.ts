@@ -1,15 +1,16 @@
 // Lists the words that a clearance covers, and finds those that have become public since.
-import { type Confirmable, type Confirmer, confirmerOf, mainFields } from '../../../schemas/confirmation.ts';
-import type { SeenPage } from '../../../schemas/edits/clearance.ts';
-import type { Evidence } from '../../../schemas/evidence.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { hull, indexAfter, overlapIndex } from '../../annotations/spans.ts';
-import { signalOf } from '../../languages/closures/signals.ts';
-import { watermarkStatus } from '../../languages/watermark-status.ts';
-import { pdfPageOf } from '../../layout/geometry/logical-pages.ts';
-import type { Layout } from '../../layout/model.ts';
-import type { Span } from '../../text/span.ts';
-import { addedWords, type TextWord, wordsIn } from '../../text/word-changes.ts';
+
+import { hull, indexAfter, overlapIndex } from '#extractors/annotations/spans.ts';
+import { signalOf } from '#extractors/languages/closures/signals.ts';
+import { watermarkStatus } from '#extractors/languages/watermark-status.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { addedWords, type TextWord, wordsIn } from '#extractors/text/word-changes.ts';
+import { type Confirmable, type Confirmer, confirmerOf, mainFields } from '#schemas/confirmation.ts';
+import type { SeenPage } from '#schemas/edits/clearance.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { isClosedDocument } from '../closures/closed-text.ts';
 import { isUncheckedDocument, uncheckedPages } from '../closures/unchecked.ts';
 import { labelledNumbersIn } from '../personal-numbers/labelled-numbers.ts';

@@ -1,12 +1,12 @@
 // Writes the masks, released pages and clearance into the finished record.
 
-import type { Issue } from '../../../schemas/codes.ts';
-import type { MinutesRecord, Review } from '../../../schemas/record.ts';
-import { byStart, overlap } from '../../annotations/spans.ts';
-import type { MinutesFacts, Publication } from '../../assemble/facts.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
-import { comparePositions } from '../../meetings/position.ts';
+import { byStart, overlap } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts, Publication } from '#extractors/assemble/facts.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import { comparePositions } from '#extractors/meetings/position.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { MinutesRecord, Review } from '#schemas/record.ts';
 import { uncheckedPages } from '../closures/unchecked.ts';
 import { markerIssues, markerMasks } from '../masks/marked-words.ts';
 import { clearancesInForce, staysUnpublished } from './clearance.ts';

@@ -1,16 +1,16 @@
 // Chooses the attachments. The network proposes names, and the lists that the rules have read row by row overrule it.
 
-import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
-import { ruleAnnotations } from '../../annotations/merge.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { indexAfter, overlapIndex, spansIn } from '../../annotations/spans.ts';
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { citedNumbers } from '../../parse/attachments/citations.ts';
-import { accepted, type Outlined, sameVerdict, sourced } from '../../tagger/decode/choice.ts';
-import { hasPhrase, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import type { AttachmentAnnotation } from '#extractors/annotations/annotation.ts';
+import { ruleAnnotations } from '#extractors/annotations/merge.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { indexAfter, overlapIndex, spansIn } from '#extractors/annotations/spans.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { citedNumbers } from '#extractors/parse/attachments/citations.ts';
+import { accepted, type Outlined, sameVerdict, sourced } from '#extractors/tagger/decode/choice.ts';
+import { hasPhrase, startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { type Constraints, constrained, type Reading, type Resolved } from '../constraints.ts';
 import { linkIsEntry } from './links.ts';
 import {

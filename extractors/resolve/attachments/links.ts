@@ -1,15 +1,15 @@
 // Takes an item's links to files as its attachments.
-import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
-import { hull, indexAfter, overlap, overlapIndex } from '../../annotations/spans.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { LinkedSpan } from '../../layout/links.ts';
-import { readLists } from '../../parse/attachments/entry.ts';
-import { linkedFilesIn } from '../../parse/attachments/linked-files.ts';
-import { rowOf } from '../../parse/attachments/rows.ts';
-import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
-import type { Outlined } from '../../tagger/decode/choice.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { sliceOf } from '../../text/span.ts';
+import type { AttachmentAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, indexAfter, overlap, overlapIndex } from '#extractors/annotations/spans.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { LinkedSpan } from '#extractors/layout/links.ts';
+import { readLists } from '#extractors/parse/attachments/entry.ts';
+import { linkedFilesIn } from '#extractors/parse/attachments/linked-files.ts';
+import { rowOf } from '#extractors/parse/attachments/rows.ts';
+import { attachmentThresholds as t } from '#extractors/parse/attachments/thresholds.ts';
+import type { Outlined } from '#extractors/tagger/decode/choice.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attachment = Reading<AttachmentAnnotation>;

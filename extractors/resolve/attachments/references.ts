@@ -1,17 +1,17 @@
 // Drops names that only refer to a document: one that is listed elsewhere, or one that belongs to another paper.
-import type { AttachmentAnnotation } from '../../annotations/annotation.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { hull, indexAfter, spansIn, withinLine } from '../../annotations/spans.ts';
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { appendicesOf, attachmentFor } from '../../parse/attachments/appended-pages.ts';
-import { isOfOtherPaper } from '../../parse/attachments/citations.ts';
-import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
-import { attachmentValues } from '../../parse/attachments/values.ts';
-import type { Outlined } from '../../tagger/decode/choice.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttachmentAnnotation } from '#extractors/annotations/annotation.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { hull, indexAfter, spansIn, withinLine } from '#extractors/annotations/spans.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { appendicesOf, attachmentFor } from '#extractors/parse/attachments/appended-pages.ts';
+import { isOfOtherPaper } from '#extractors/parse/attachments/citations.ts';
+import { attachmentThresholds as t } from '#extractors/parse/attachments/thresholds.ts';
+import { attachmentValues } from '#extractors/parse/attachments/values.ts';
+import type { Outlined } from '#extractors/tagger/decode/choice.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attachment = Reading<AttachmentAnnotation>;

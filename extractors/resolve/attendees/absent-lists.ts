@@ -1,9 +1,9 @@
 // The names below a label such as "Absent:" have its status, also where remarks keep the rules from reading the list.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter, spansIn, withinLine } from '../../annotations/spans.ts';
-import { labelOf } from '../../languages/attendance/labels.ts';
-import { isInBracket } from '../../parse/people/name-ends.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { indexAfter, spansIn, withinLine } from '#extractors/annotations/spans.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { isInBracket } from '#extractors/parse/people/name-ends.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;

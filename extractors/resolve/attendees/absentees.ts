@@ -1,13 +1,13 @@
 // Detects the words right beside a name that make it an absentee's.
 //
 //   In the absence of the mayor, ~Bo Ek~, Ida Lund presided.      I ~Bo Ek~s fravær …      … in place of ~Bo Ek~.
-import { officesIn } from '../../languages/attendance/roles.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { SourceText } from '../../outline/model.ts';
-import { standsIn } from '../../parse/people/absences.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, listMatcher, longestAt, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { officesIn } from '#extractors/languages/attendance/roles.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { SourceText } from '#extractors/outline/model.ts';
+import { standsIn } from '#extractors/parse/people/absences.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, listMatcher, longestAt, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Coordination } from './coordinations.ts';
 import { nameSpanOf } from './names.ts';
 

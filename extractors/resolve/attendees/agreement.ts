@@ -2,14 +2,14 @@
 //
 //   Present: Ann Holm, Bo Ek, Ida Lund
 //   4. Newsletter      Bo apologises, as he has fallen behind with it.       <- he stays present
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { regionAt } from '../../annotations/regions.ts';
-import { absencesIn } from '../../parse/people/absences.ts';
-import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
-import type { Mention } from '../../parse/people/mentions.ts';
-import { occasionOf } from '../../parse/people/occasions.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { overlaps } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { regionAt } from '#extractors/annotations/regions.ts';
+import { absencesIn } from '#extractors/parse/people/absences.ts';
+import { attendeeFinder, nameOf } from '#extractors/parse/people/entries.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { occasionOf } from '#extractors/parse/people/occasions.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;

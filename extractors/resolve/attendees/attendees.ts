@@ -1,9 +1,9 @@
 // Chooses the attendees. The network proposes names, and the lists that the rules have read row by row overrule it.
 
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
-import { acceptedOnce, sourced, type Tagging } from '../../tagger/decode/choice.ts';
-import { attributes } from '../../tagger/labels.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { bestValue, type Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { acceptedOnce, sourced, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
 import { type Constraints, constrained, type Reading, type Resolved } from '../constraints.ts';
 import { enclosedAbsenceIsNotOwn, sentenceGivesAbsence } from './absences.ts';
 import { absenceLabelHolds, absentListRunsOn } from './absent-lists.ts';

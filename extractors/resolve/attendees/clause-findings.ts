@@ -1,17 +1,23 @@
-import { byStart } from '../../annotations/spans.ts';
-import { labelOf, presenceIn, statesPresence } from '../../languages/attendance/labels.ts';
-import { isFormOfAddress, officesIn } from '../../languages/attendance/roles.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { isNegated } from '../../parse/empty-fields.ts';
-import { type Absence, absencesIn } from '../../parse/people/absences.ts';
-import { opensSentence, type Sentence } from '../../parse/people/list-ends.ts';
-import { occasionOf } from '../../parse/people/occasions.ts';
-import { remarksIn } from '../../parse/people/remarks.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, longestAt, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { outside, overlaps, type Span, sliceOf } from '../../text/span.ts';
-import { findTimes } from '../../text/times.ts';
+import { byStart } from '#extractors/annotations/spans.ts';
+import { labelOf, presenceIn, statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { isFormOfAddress, officesIn } from '#extractors/languages/attendance/roles.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isNegated } from '#extractors/parse/empty-fields.ts';
+import { type Absence, absencesIn } from '#extractors/parse/people/absences.ts';
+import { opensSentence, type Sentence } from '#extractors/parse/people/list-ends.ts';
+import { occasionOf } from '#extractors/parse/people/occasions.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import { fold } from '#extractors/text/folding.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  listMatcher,
+  longestAt,
+  type PhraseMatcher,
+} from '#extractors/text/phrases/matcher.ts';
+import { outside, overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
+import { findTimes } from '#extractors/text/times.ts';
 import { isAbsentee, isDisplaced } from './absentees.ts';
 import { type Coordination, isProse } from './coordinations.ts';
 

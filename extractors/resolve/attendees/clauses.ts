@@ -2,19 +2,19 @@
 //
 //   ~Ann Holm~ and ~Bo Ek~ did not take part.      It was attended by Ida Lund, but not by ~Bo Ek~.      ~Bo Ek~ was in Rome.
 //   absent                                         absent                                                unknown
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { byStart, disjoint, overlapIndex, spansIn } from '../../annotations/spans.ts';
-import { nameWordsOf } from '../../languages/names/name-words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { isNegated } from '../../parse/empty-fields.ts';
-import { absencesIn } from '../../parse/people/absences.ts';
-import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
-import { occasionOf } from '../../parse/people/occasions.ts';
-import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted, isAccepted, sourced, type Tagging } from '../../tagger/decode/choice.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { byStart, disjoint, overlapIndex, spansIn } from '#extractors/annotations/spans.ts';
+import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isNegated } from '#extractors/parse/empty-fields.ts';
+import { absencesIn } from '#extractors/parse/people/absences.ts';
+import { attendeeFinder, nameOf } from '#extractors/parse/people/entries.ts';
+import { occasionOf } from '#extractors/parse/people/occasions.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { accepted, isAccepted, sourced, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { genitiveEnd } from './absentees.ts';
 import { endsWith, type Finding, findingOf, isAway, mayReportAbsence, presenceMatchers } from './clause-findings.ts';

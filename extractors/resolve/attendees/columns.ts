@@ -1,14 +1,14 @@
 // Separates the people of a list that gives only surnames or initials, where the edges of names are hard to see.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { hull, indexAfter, overlapIndex, spansIn } from '../../annotations/spans.ts';
-import { isFormOfAddress } from '../../languages/attendance/roles.ts';
-import { listParts, type NameSpan } from '../../languages/names/names.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { nameOf } from '../../parse/people/entries.ts';
-import type { Mention } from '../../parse/people/mentions.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { fold } from '../../text/folding.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, indexAfter, overlapIndex, spansIn } from '#extractors/annotations/spans.ts';
+import { isFormOfAddress } from '#extractors/languages/attendance/roles.ts';
+import { listParts, type NameSpan } from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { nameOf } from '#extractors/parse/people/entries.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
 

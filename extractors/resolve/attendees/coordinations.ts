@@ -2,15 +2,15 @@
 //
 //   Present were ~Ann Holm and Bo Ek~, while ~Ida Lund, the treasurer, and⏎Dan Friis~ were abroad.
 //   lead                               lead                                           predicate
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { spansIn } from '../../annotations/spans.ts';
-import { isFormOfAddress, officesIn } from '../../languages/attendance/roles.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { SourceText } from '../../outline/model.ts';
-import { opensSentence, type Sentence } from '../../parse/people/list-ends.ts';
-import { fold } from '../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { isFormOfAddress, officesIn } from '#extractors/languages/attendance/roles.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { SourceText } from '#extractors/outline/model.ts';
+import { opensSentence, type Sentence } from '#extractors/parse/people/list-ends.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameSpanOf } from './names.ts';
 

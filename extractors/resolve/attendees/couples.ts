@@ -2,18 +2,18 @@
 //
 //   Ann and Bert Roe          → Ann Roe, Bert Roe
 //   Mr. and Mrs. Bert Roe     → Bert Roe, Roe
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { nameWordsOf } from '../../languages/names/name-words.ts';
-import type { NameSpan } from '../../languages/names/names.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { entryOf, nameOf } from '../../parse/people/entries.ts';
-import { peopleBeside, personAtEnd } from '../../parse/people/name-ends.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { isSuffix } from '../../text/name-suffixes.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { entryOf, nameOf } from '#extractors/parse/people/entries.ts';
+import { peopleBeside, personAtEnd } from '#extractors/parse/people/name-ends.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { isSuffix } from '#extractors/text/name-suffixes.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength, nameSpanOf } from './names.ts';
 

@@ -1,9 +1,9 @@
 // Keeps the cells of a web page's table of items, and the fields of a case, out of the attendance.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { overlaps } from '../../text/span.ts';
-import { wordsIn } from '../../text/word-changes.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { overlaps } from '#extractors/text/span.ts';
+import { wordsIn } from '#extractors/text/word-changes.ts';
 import type { Reading } from '../constraints.ts';
 import { filedFormsIn } from '../regions/forms.ts';
 

@@ -1,14 +1,20 @@
 // Checks the lists of names that follow the roll of members.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { byStart, spansIn } from '../../annotations/spans.ts';
-import { isForPublic, labelOf, partyLabel, statesManner, statesPresence } from '../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { remarksIn } from '../../parse/people/remarks.ts';
-import { followsTitle, isTitle } from '../../parse/votes/names.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { fold } from '../../text/folding.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { byStart, spansIn } from '#extractors/annotations/spans.ts';
+import {
+  isForPublic,
+  labelOf,
+  partyLabel,
+  statesManner,
+  statesPresence,
+} from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import { followsTitle, isTitle } from '#extractors/parse/votes/names.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;

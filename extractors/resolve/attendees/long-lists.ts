@@ -1,9 +1,9 @@
 // Follows a long list of attendees to its end. The network loses it some way below its label, often at a page break.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { byStart, overlapIndex } from '../../annotations/spans.ts';
-import { namesIn } from '../../languages/names/names.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import type { Span } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { byStart, overlapIndex } from '#extractors/annotations/spans.ts';
+import { namesIn } from '#extractors/languages/names/names.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
 

@@ -2,15 +2,16 @@
 //
 //   Ann Holm *     Bo Ek     Ida Lund †
 //   * denotes present   † apologies
-import type { AttendanceStatus } from '../../../schemas/record.ts';
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { hull } from '../../annotations/spans.ts';
-import { statesPresence } from '../../languages/attendance/labels.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { remarksIn, statusWith } from '../../parse/people/remarks.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { remarksIn, statusWith } from '#extractors/parse/people/remarks.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 import type { Reading } from '../constraints.ts';
 import { nameSpanOf } from './names.ts';
 import { countedAttendees } from './totals.ts';

@@ -1,19 +1,19 @@
 // Constraints on the names that only the network has found.
 
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { hull, indexAfter, overlapIndex, spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Layout } from '../../layout/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { nameOf } from '../../parse/people/entries.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { commonParticles, degrees } from '../../text/international.ts';
-import { isSuffix } from '../../text/name-suffixes.ts';
-import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { hull, indexAfter, overlapIndex, spansIn } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { isPartyName, nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { nameOf } from '#extractors/parse/people/entries.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { commonParticles, degrees } from '#extractors/text/international.ts';
+import { isSuffix } from '#extractors/text/name-suffixes.ts';
+import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;

@@ -1,16 +1,16 @@
 // Constraints that read a name by the brackets and cells next to it.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { ruleAnnotations } from '../../annotations/merge.ts';
-import { hull, overlapIndex, spansIn, withinLine } from '../../annotations/spans.ts';
-import { statesPresence } from '../../languages/attendance/labels.ts';
-import { officesIn } from '../../languages/attendance/roles.ts';
-import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
-import type { Layout } from '../../layout/model.ts';
-import { remarksIn } from '../../parse/people/remarks.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { ruleAnnotations } from '#extractors/annotations/merge.ts';
+import { hull, overlapIndex, spansIn, withinLine } from '#extractors/annotations/spans.ts';
+import { statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { officesIn } from '#extractors/languages/attendance/roles.ts';
+import { isPartyName, nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength, nameSpanOf } from './names.ts';
 import { isVisitorTitle } from './offices.ts';

@@ -1,13 +1,13 @@
 // Finds the paragraphs in which a meeting reports its own absences, and those of the meetings that it encloses.
-import { spansIn } from '../../annotations/spans.ts';
-import { labelOf } from '../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { attendanceSentences, type Sentence } from '../../parse/people/list-ends.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { memoised } from '../../text/memoised.ts';
-import { listMatcher, openingOf } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { attendanceSentences, type Sentence } from '#extractors/parse/people/list-ends.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { listMatcher, openingOf } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 
 export interface Opening {
   /** The header, the first item, the roster with the paragraph after it, and the early items about attendance. */

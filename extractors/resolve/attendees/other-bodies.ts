@@ -1,16 +1,16 @@
 // Keeps other bodies out of the attendance: their names are no people, and their chairs do not chair this one.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { withinLine } from '../../annotations/spans.ts';
-import { detailWords } from '../../assemble/details/words.ts';
-import { officesIn } from '../../languages/attendance/roles.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { nameOf } from '../../parse/people/entries.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { withinLine } from '#extractors/annotations/spans.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import { officesIn } from '#extractors/languages/attendance/roles.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { isPartyName, nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { nameOf } from '#extractors/parse/people/entries.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength, nameSpanOf } from './names.ts';
 

@@ -1,21 +1,21 @@
 // Constraints on where in the minutes the attendees are named.
 
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { regionAt } from '../../annotations/regions.ts';
-import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
-import { eraOf } from '../../assemble/era.ts';
-import { statesPresence } from '../../languages/attendance/labels.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { namesIn } from '../../languages/names/names.ts';
-import { rowAt, tableAt } from '../../layout/tables/table-view.ts';
-import { titleOf } from '../../parse/people/entries.ts';
-import { remarksIn } from '../../parse/people/remarks.ts';
-import { markIn } from '../../rules/attendance/tables/grid-marks.ts';
-import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted, isAccepted, sourced, type Tagging } from '../../tagger/decode/choice.ts';
-import { fold } from '../../text/folding.ts';
-import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { regionAt } from '#extractors/annotations/regions.ts';
+import { hull, indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import { eraOf } from '#extractors/assemble/era.ts';
+import { statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { namesIn } from '#extractors/languages/names/names.ts';
+import { rowAt, tableAt } from '#extractors/layout/tables/table-view.ts';
+import { titleOf } from '#extractors/parse/people/entries.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import { markIn } from '#extractors/rules/attendance/tables/grid-marks.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { accepted, isAccepted, sourced, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;

@@ -1,14 +1,14 @@
 // Finds where a sentence names an attendee again.
 //
 //   Members: Ann Holm, Bo Ek, Ida Lund⏎All attended apart from ~Bo Ek~ and Cllr ~Lund~.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { disjoint, overlapIndex } from '../../annotations/spans.ts';
-import { isFormOfAddress } from '../../languages/attendance/roles.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { nameOf } from '../../parse/people/entries.ts';
-import { followsTitle } from '../../parse/votes/names.ts';
-import { fold } from '../../text/folding.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { disjoint, overlapIndex } from '#extractors/annotations/spans.ts';
+import { isFormOfAddress } from '#extractors/languages/attendance/roles.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { nameOf } from '#extractors/parse/people/entries.ts';
+import { followsTitle } from '#extractors/parse/votes/names.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;

@@ -1,11 +1,11 @@
 // Checks the names that only the network has found against the attendance lists.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { regionAt } from '../../annotations/regions.ts';
-import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
-import { attendeeFinder, nameOf } from '../../parse/people/entries.ts';
-import { occasionOf } from '../../parse/people/occasions.ts';
-import { remarksIn } from '../../parse/people/remarks.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { regionAt } from '#extractors/annotations/regions.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { attendeeFinder, nameOf } from '#extractors/parse/people/entries.ts';
+import { occasionOf } from '#extractors/parse/people/occasions.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;

@@ -1,14 +1,14 @@
 // Lets the entries that the rules have read overrule the network's names.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { ruleAnnotations } from '../../annotations/merge.ts';
-import { overlapIndex } from '../../annotations/spans.ts';
-import { eraOf } from '../../assemble/era.ts';
-import { isCallSign } from '../../languages/names/name-shape.ts';
-import type { Mention } from '../../parse/people/mentions.ts';
-import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { attributes } from '../../tagger/labels.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { ruleAnnotations } from '#extractors/annotations/merge.ts';
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import { eraOf } from '#extractors/assemble/era.ts';
+import { isCallSign } from '#extractors/languages/names/name-shape.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { bestValue, type Candidate } from '#extractors/tagger/decode/candidates.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
 

@@ -1,14 +1,14 @@
 // Divides an entry in which a missing comma has joined two people, where a vote or the text names them apart.
 //
 //   Present: ~Ann Holm Bo Ek~, Ida Lund        For: Holm, Ek and Lund
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { spansIn } from '../../annotations/spans.ts';
-import { nameWordsOf } from '../../languages/names/name-words.ts';
-import { entryOf, nameOf } from '../../parse/people/entries.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import { entryOf, nameOf } from '#extractors/parse/people/entries.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
 

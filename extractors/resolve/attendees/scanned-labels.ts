@@ -1,12 +1,12 @@
 // In a scan, a label of absentees or guests holds for the names below it, up to the next label or sentence.
 // The rules lose such a list at a speck or a misread entry, and miss a label that is typed half a line above its names.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { spansIn } from '../../annotations/spans.ts';
-import { type Label, labelOf } from '../../languages/attendance/labels.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { type Label, labelOf } from '#extractors/languages/attendance/labels.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { isScanned } from '../scanned.ts';
 

@@ -1,15 +1,15 @@
 // Constraints on the attendees of scanned minutes, where OCR spells one name in several ways.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { spansIn } from '../../annotations/spans.ts';
-import { statesPresence } from '../../languages/attendance/labels.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { nameOf } from '../../parse/people/entries.ts';
-import { nameKey } from '../../parse/people/person-match.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { mayBeMisreadName } from '../../text/misread-names.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { nameOf } from '#extractors/parse/people/entries.ts';
+import { nameKey } from '#extractors/parse/people/person-match.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { mayBeMisreadName } from '#extractors/text/misread-names.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { isScanned } from '../scanned.ts';
 

@@ -1,17 +1,17 @@
 // Reads an enumeration of bare surnames as one person each, however the network has cut it.
 //
 //   Messrs Holm, Ek & Lund
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { hull, overlap, overlapIndex, sameSpan, spansIn, withinLine } from '../../annotations/spans.ts';
-import { labelOf } from '../../languages/attendance/labels.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { type NameSpan, namesIn } from '../../languages/names/names.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { nameOf, titleOf } from '../../parse/people/entries.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { fold } from '../../text/folding.ts';
-import { pluralAddress, pluralTitle, surnameParticle } from '../../text/international.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, overlap, overlapIndex, sameSpan, spansIn, withinLine } from '#extractors/annotations/spans.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { type NameSpan, namesIn } from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { nameOf, titleOf } from '#extractors/parse/people/entries.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { pluralAddress, pluralTitle, surnameParticle } from '#extractors/text/international.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { openingIn } from './opening.ts';
 

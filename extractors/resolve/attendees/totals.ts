@@ -1,8 +1,8 @@
 // Compares each list of attendees with the total that is printed with it.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { hull, overlap } from '../../annotations/spans.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import type { Span } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, overlap } from '#extractors/annotations/spans.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;

@@ -1,12 +1,12 @@
 // Mends the entries that the end of a short line has cut.
 //
 //   Ann Holm and ~Bo⏎Ek~ were absent.        Ann Holm and ~Bo Ek~⏎(in the Chair); Ida Lund
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { spansIn } from '../../annotations/spans.ts';
-import { statesPresence } from '../../languages/attendance/labels.ts';
-import { officeOf } from '../../languages/attendance/roles.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { officeOf } from '#extractors/languages/attendance/roles.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { isProse, rejoined } from './coordinations.ts';
 import { nameLength, nameSpanOf } from './names.ts';

@@ -1,13 +1,13 @@
 // Drops an adoption that the network only guesses.
 
-import { carried } from '../../annotations/matter.ts';
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { eraOf } from '../../assemble/era.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
-import { isResultLine } from '../../parse/decisions/result-lines.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { sliceOf } from '../../text/span.ts';
+import { carried } from '#extractors/annotations/matter.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { eraOf } from '#extractors/assemble/era.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { isOperative, outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { isResultLine } from '#extractors/parse/decisions/result-lines.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { type Decision, type DecisionContext, isMoved, itemAround, reportedOutcome, votesOn } from './context.ts';
 
 /** The probability from which the network alone may call a plain statement an adoption. */

@@ -2,15 +2,15 @@
 //
 //   MOTION:   Commissioner Ek.      <- no decision
 //   ACTION:   Approve the lease.
-import { passagesOf } from '../../annotations/annotation.ts';
-import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
-import { listParts, peopleOf } from '../../languages/names/names.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { outside, type Span, sliceOf } from '../../text/span.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { hull, indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import { listParts, peopleOf } from '#extractors/languages/names/names.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { outside, type Span, sliceOf } from '#extractors/text/span.ts';
 import { rowsIn } from '../regions/rows.ts';
 import { type Decision, type DecisionContext, isFormal, isWon, itemAround, votesOn } from './context.ts';
 

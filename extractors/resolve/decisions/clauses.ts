@@ -1,10 +1,10 @@
 // Joins the passages that word one decision.
-import { passagesOf } from '../../annotations/annotation.ts';
-import { byStart, spansIn } from '../../annotations/spans.ts';
-import { isOnAnother } from '../../parse/decisions/main-motions.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { openingOf } from '../../text/phrases/matcher.ts';
-import { sliceOf } from '../../text/span.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { byStart, spansIn } from '#extractors/annotations/spans.ts';
+import { isOnAnother } from '#extractors/parse/decisions/main-motions.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { openingOf } from '#extractors/text/phrases/matcher.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { follows } from '../waivers.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';
 import { likelyOutcome } from './proposals.ts';

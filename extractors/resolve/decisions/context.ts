@@ -1,19 +1,20 @@
 // What the constraints on decisions know of the document.
-import type { Outcome } from '../../../schemas/record.ts';
-import type { DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
-import type { Result } from '../../annotations/matter.ts';
-import { indexAfter, spansIn } from '../../annotations/spans.ts';
-import { maxLinkDistance } from '../../assemble/placement.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { Scope } from '../../parse/context.ts';
-import { isOnAnother } from '../../parse/decisions/main-motions.ts';
-import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import type { Outlined } from '../../tagger/decode/choice.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import type { DecisionAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import type { Result } from '#extractors/annotations/matter.ts';
+import { indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import { maxLinkDistance } from '#extractors/assemble/placement.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { isOnAnother } from '#extractors/parse/decisions/main-motions.ts';
+import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import type { Outlined } from '#extractors/tagger/decode/choice.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Outcome } from '#schemas/record.ts';
 import type { Reading } from '../constraints.ts';
 
 export interface DecisionContext extends Outlined {

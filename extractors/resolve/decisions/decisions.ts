@@ -1,7 +1,7 @@
 // Chooses the decisions, and links each with what gives its outcome.
 
-import type { DecisionAnnotation } from '../../annotations/annotation.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
+import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { historyConvention, regionAdmits } from '../regions/admission.ts';
 import { adoptionHasGrounds } from './adoptions.ts';

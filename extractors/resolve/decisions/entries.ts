@@ -1,12 +1,12 @@
 // Constraints that complete a list of decisions, of which the network expects only the last to decide.
-import { passagesOf } from '../../annotations/annotation.ts';
-import { ruleAnnotations } from '../../annotations/merge.ts';
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { hasDecidingWords } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { ruleAnnotations } from '#extractors/annotations/merge.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { hasDecidingWords } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { isAllDecided } from '../regions/own-business.ts';
 import type { Decision, DecisionContext } from './context.ts';
 

@@ -1,14 +1,14 @@
 // Constraints on where a decision starts and ends.
 
-import { hull, indexAfter, sameSpan, sharedLength, spansIn } from '../../annotations/spans.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { sameVerdict } from '../../tagger/decode/choice.ts';
-import { isLowercaseAt } from '../../text/characters.ts';
-import { hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { hull, indexAfter, sameSpan, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { sameVerdict } from '#extractors/tagger/decode/choice.ts';
+import { isLowercaseAt } from '#extractors/text/characters.ts';
+import { hasPhrase, openingOf } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Decision, type DecisionContext, isFormal, isMoved, itemAround } from './context.ts';
 
 /** Characters in a sentence that only reports the result of the proposal before it. */

@@ -1,12 +1,12 @@
 // Gives an outcome to the decisions that do not come from the tagger: those of the rules, a profile or a reviewer.
 
-import { type Annotation, type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
-import { merge, ruleAnnotations } from '../../annotations/merge.ts';
-import { decided } from '../../annotations/outcome-table.ts';
-import { byStart, spanDice } from '../../annotations/spans.ts';
-import { hasExtent, paired } from '../../assemble/completion.ts';
-import type { Annotated } from '../../assemble/draft.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
+import { type Annotation, type DecisionAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
+import { merge, ruleAnnotations } from '#extractors/annotations/merge.ts';
+import { decided } from '#extractors/annotations/outcome-table.ts';
+import { byStart, spanDice } from '#extractors/annotations/spans.ts';
+import { hasExtent, paired } from '#extractors/assemble/completion.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
 import { constrained } from '../constraints.ts';
 import type { Decision } from './context.ts';
 import { proposalHasGrounds } from './grounds.ts';

@@ -1,15 +1,16 @@
 // Withdraws a reader's proposal that neither the words nor the votes of a decision support.
-import type { Outcome } from '../../../schemas/record.ts';
-import { passagesOf } from '../../annotations/annotation.ts';
-import { dropped } from '../../annotations/matter.ts';
-import { choosesThing } from '../../assemble/details/choices.ts';
-import { sentencesOf } from '../../assemble/details/place.ts';
-import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { sliceOf } from '../../text/span.ts';
+
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { dropped } from '#extractors/annotations/matter.ts';
+import { choosesThing } from '#extractors/assemble/details/choices.ts';
+import { sentencesOf } from '#extractors/assemble/details/place.ts';
+import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { type Decision, isFormal, isMoved, isWon, type LinkContext, reportedOutcome } from './context.ts';
 import { fateOf } from './motions/motion.ts';
 import { approves, likelyOutcome, minUnstated, probabilityOf } from './proposals.ts';

@@ -1,16 +1,16 @@
 // Constraints that add a decision which the network finds unlikely, but the document implies.
 
-import { passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { byStart, hull, overlap, spansIn } from '../../annotations/spans.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { isResultLine } from '../../parse/decisions/result-lines.ts';
-import { isUnderDatedLabel } from '../../parse/history/history.ts';
-import { electedByTitle } from '../../parse/items/elections.ts';
-import { factsIn } from '../../parse/votes/vote-text.ts';
-import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted, sourced } from '../../tagger/decode/choice.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
+import { passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { byStart, hull, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { isResultLine } from '#extractors/parse/decisions/result-lines.ts';
+import { isUnderDatedLabel } from '#extractors/parse/history/history.ts';
+import { electedByTitle } from '#extractors/parse/items/elections.ts';
+import { factsIn } from '#extractors/parse/votes/vote-text.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { accepted, sourced } from '#extractors/tagger/decode/choice.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { follows } from '../waivers.ts';
 import { isBareName } from './bare-names.ts';
 import { type Decision, type DecisionContext, itemAround, reportedOutcome } from './context.ts';

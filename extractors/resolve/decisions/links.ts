@@ -1,12 +1,13 @@
 // Links each decision with the amendments, vote and result of its motion, and asks the table for its outcome.
-import type { Outcome } from '../../../schemas/record.ts';
-import { type DecisionAnnotation, passagesOf } from '../../annotations/annotation.ts';
-import { type LinkedMatter, passing } from '../../annotations/matter.ts';
-import { decided } from '../../annotations/outcome-table.ts';
-import { hull } from '../../annotations/spans.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { type DecisionAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
+import { type LinkedMatter, passing } from '#extractors/annotations/matter.ts';
+import { decided } from '#extractors/annotations/outcome-table.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { type Decision, isFormal, isWon, type LinkContext, reportedOutcome } from './context.ts';
 import { mainVerbOf, verbOfMotion } from './main-verb.ts';
 import { extentOf, isInText } from './motions/items.ts';

@@ -2,13 +2,13 @@
 //
 //   Ek was nominated as Treasurer. Ek was not elected.        Holm fik ikke stemmer nok til at blive valgt.
 
-import { hull, sharedLength } from '../../annotations/spans.ts';
-import { sentencesOf } from '../../assemble/details/place.ts';
-import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
-import type { Scope } from '../../parse/context.ts';
-import { isTitle } from '../../parse/votes/names.ts';
-import { fold } from '../../text/folding.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { sentencesOf } from '#extractors/assemble/details/place.ts';
+import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { isTitle } from '#extractors/parse/votes/names.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 
 /** Characters after a nomination in which its result is looked for. */
 const maxDistance = 200;

@@ -1,17 +1,18 @@
 // Reads what the main verb of a motion does, where other words of it could mislead. It does not look at any reader's proposal.
-import type { Outcome } from '../../../schemas/record.ts';
-import { passagesOf } from '../../annotations/annotation.ts';
-import { carried } from '../../annotations/matter.ts';
-import { sentencesOf } from '../../assemble/details/place.ts';
-import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
-import { setsAside } from '../../parse/decisions/main-motions.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { type FoundOutcome, outcomeIn } from '../../parse/decisions/outcome.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { isForAnother } from '../../parse/statements/own-recommendations.ts';
-import { wordCount } from '../../text/characters.ts';
-import { firstPhrase, openingOf } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { carried } from '#extractors/annotations/matter.ts';
+import { sentencesOf } from '#extractors/assemble/details/place.ts';
+import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import { setsAside } from '#extractors/parse/decisions/main-motions.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { type FoundOutcome, outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { isForAnother } from '#extractors/parse/statements/own-recommendations.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { firstPhrase, openingOf } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { type Decision, isFormal, isMoved, isWon } from './context.ts';
 import { approves } from './proposals.ts';
 import type { Setting } from './setting.ts';

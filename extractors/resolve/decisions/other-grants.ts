@@ -1,14 +1,14 @@
 // Keeps a grant apart from the next one, which the network takes for its wording or its continuation.
 //
 //   Ek moved to grant £350 to the Brownies. Carried.        RESOLVED to grant £350 to the Lunch Club.
-import { passagesOf } from '../../annotations/annotation.ts';
-import { hull, overlap, spansIn } from '../../annotations/spans.ts';
-import { moneyIn } from '../../parse/amounts/amounts.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { hull, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { areOtherGrants, claimOf } from '../claims.ts';
 import { type Decision, type DecisionContext, isMotion, itemAround } from './context.ts';
 

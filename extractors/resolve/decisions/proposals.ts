@@ -1,19 +1,19 @@
 // Reads the outcome that the network proposes for a candidate, from its probabilities and the words of the text.
 
-import type { Outcome } from '../../../schemas/record.ts';
-import { passagesOf } from '../../annotations/annotation.ts';
-import { carried, dropped } from '../../annotations/matter.ts';
-import { hull } from '../../annotations/spans.ts';
-import { detailWords } from '../../assemble/details/words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
-import { sourced } from '../../tagger/decode/choice.ts';
-import { attributes } from '../../tagger/labels.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { carried, dropped } from '#extractors/annotations/matter.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { bestValue, type Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { sourced } from '#extractors/tagger/decode/choice.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { type Decision, isMoved, reportedOutcome } from './context.ts';
 import type { Setting } from './setting.ts';
 

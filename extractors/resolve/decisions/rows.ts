@@ -1,10 +1,10 @@
 // Takes decisions from the rows of a table that has a column of verdicts, and from a list of options.
 
-import { carried } from '../../annotations/matter.ts';
-import { hull, overlap, overlapIndex, spansIn } from '../../annotations/spans.ts';
-import { isWorded } from '../../outline/headings/heading.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { carried } from '#extractors/annotations/matter.ts';
+import { hull, overlap, overlapIndex, spansIn } from '#extractors/annotations/spans.ts';
+import { isWorded } from '#extractors/outline/headings/heading.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { rowsIn } from '../regions/rows.ts';
 import { verdictTables } from '../regions/tables.ts';
 import { type Decision, type DecisionContext, isFormal, itemAround } from './context.ts';

@@ -1,8 +1,8 @@
 // Collects what surrounds each decision: its item's titles, its motion and its vote.
-import type { VoteAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter, spansIn } from '../../annotations/spans.ts';
-import type { Scope } from '../../parse/context.ts';
-import type { Span } from '../../text/span.ts';
+import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Decision, itemAround, type LinkContext } from './context.ts';
 import { motionsByItem } from './motions/items.ts';
 import { type Motion, voteOf } from './motions/motion.ts';

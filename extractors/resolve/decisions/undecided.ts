@@ -1,25 +1,25 @@
 // Constraints that drop text which reads like a decision, but was not decided at this meeting.
 
-import { carried } from '../../annotations/matter.ts';
-import { hull, overlap, spansIn } from '../../annotations/spans.ts';
-import { announcedProposal } from '../../assemble/details/operative/wording.ts';
-import { type Lexicon, perLexicon } from '../../languages/lexicon.ts';
-import type { SectionSegment, Segmented } from '../../outline/model.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { proceedings } from '../../parse/history/history.ts';
-import { listsNothing, namesConsentList } from '../../parse/items/consent.ts';
-import { labelledTasks } from '../../parse/items/task-fields.ts';
-import { isHypothetical } from '../../parse/statements/deciding.ts';
-import { unitsIn } from '../../parse/statements/units.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
-import { findPhrases, hasPhrase, listMatcher, openingOf, phraseMatcher } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { carried } from '#extractors/annotations/matter.ts';
+import { hull, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { announcedProposal } from '#extractors/assemble/details/operative/wording.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { SectionSegment, Segmented } from '#extractors/outline/model.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { proceedings } from '#extractors/parse/history/history.ts';
+import { listsNothing, namesConsentList } from '#extractors/parse/items/consent.ts';
+import { labelledTasks } from '#extractors/parse/items/task-fields.ts';
+import { isHypothetical } from '#extractors/parse/statements/deciding.ts';
+import { unitsIn } from '#extractors/parse/statements/units.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { findPhrases, hasPhrase, listMatcher, openingOf, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { follows } from '../waivers.ts';
 import {
   type Decision,

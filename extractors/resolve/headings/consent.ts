@@ -5,20 +5,20 @@
 //   a) Paving of Mill Lane             an entry
 //      Attachments: 1. Map             no entry
 //   b) Grants: None                    no entry
-import { barredBy } from '../../annotations/regions.ts';
-import { byStart, hull, overlap, sharedLength, spansIn } from '../../annotations/spans.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { firstLine } from '../../layout/model.ts';
-import { sectionLabel } from '../../outline/sections/labels.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { headsConsentList, listsNothing } from '../../parse/items/consent.ts';
-import { namesSponsor } from '../../parse/items/sponsors.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { barredBy } from '#extractors/annotations/regions.ts';
+import { byStart, hull, overlap, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { firstLine } from '#extractors/layout/model.ts';
+import { sectionLabel } from '#extractors/outline/sections/labels.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { headsConsentList, listsNothing } from '#extractors/parse/items/consent.ts';
+import { namesSponsor } from '#extractors/parse/items/sponsors.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { verdictsIn } from './matters.ts';
 import type { Heading, Outline } from './outline.ts';
 import { headingOf, type Member, membersIn } from './series.ts';

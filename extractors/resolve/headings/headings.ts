@@ -1,7 +1,7 @@
 // Chooses the headings: first their titles and numbers, then which of them are items, and at which level.
 
-import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { consentEntriesAreItems } from './consent.ts';
 import { linkedFileIsNoItem } from './links.ts';

@@ -1,9 +1,9 @@
 // Drops the headings that are links to an item's papers.
-import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { overlapIndex } from '../../annotations/spans.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import { linkedFilesIn } from '../../parse/attachments/linked-files.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { linkedFilesIn } from '#extractors/parse/attachments/linked-files.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
 import type { Reading } from '../constraints.ts';
 
 type Heading = Reading<HeadingAnnotation>;

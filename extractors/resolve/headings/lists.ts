@@ -1,6 +1,6 @@
 // Drops a heading that only labels the list of attendees above the first item.
-import { overlapIndex } from '../../annotations/spans.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
 import type { Heading, Outline } from './outline.ts';
 
 /** "Roll call" with nothing but people below it, or a stamp such as "APPROVED", in front of item 1. */

@@ -1,9 +1,9 @@
 // A heading in the margin is the title of the text beside it, whose first sentence therefore opens no item.
-import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter } from '../../annotations/spans.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import { isBareNumber } from '../../layout/transcriptions/transcriptions.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { indexAfter } from '#extractors/annotations/spans.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { isBareNumber } from '#extractors/layout/transcriptions/transcriptions.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
 import type { Reading } from '../constraints.ts';
 
 type Heading = Reading<HeadingAnnotation>;

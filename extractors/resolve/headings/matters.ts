@@ -1,11 +1,11 @@
 // Makes an item of each matter that the rules do not know, but the network or its series shows.
-import { barredBy } from '../../annotations/regions.ts';
-import { byStart, hull, indexAfter, overlap, spansIn, united } from '../../annotations/spans.ts';
-import { isResultLine } from '../../parse/decisions/result-lines.ts';
-import { namesSponsor } from '../../parse/items/sponsors.ts';
-import { accepted, isAccepted } from '../../tagger/decode/choice.ts';
-import { wordCount } from '../../text/characters.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { barredBy } from '#extractors/annotations/regions.ts';
+import { byStart, hull, indexAfter, overlap, spansIn, united } from '#extractors/annotations/spans.ts';
+import { isResultLine } from '#extractors/parse/decisions/result-lines.ts';
+import { namesSponsor } from '#extractors/parse/items/sponsors.ts';
+import { accepted, isAccepted } from '#extractors/tagger/decode/choice.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Heading, type Outline, proposedHeadings } from './outline.ts';
 import { headingOf, type Member, membersIn, sureHeading } from './series.ts';
 

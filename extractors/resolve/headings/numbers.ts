@@ -1,9 +1,9 @@
 // Completes the sequences of item numbers, and derives the levels from them.
-import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
-import { candidatesOf } from '../../outline/headings/candidates.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import { listEntries } from '../../tagger/features/lists.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { indexAfter, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { candidatesOf } from '#extractors/outline/headings/candidates.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import { listEntries } from '#extractors/tagger/features/lists.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Heading, maxMarkGap, numberOf, type Outline, textBelow, withoutColon } from './outline.ts';
 
 /** The confidence of a heading that only the sequence of numbers shows. */

@@ -1,16 +1,16 @@
 // Joins the proposed titles and item numbers into headings, and tells where each lies in the document.
 
-import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { headingSpan, indexAfter } from '../../annotations/spans.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Line } from '../../layout/model.ts';
-import { compareProminence } from '../../outline/headings/prominence.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted, sameVerdict, sourced, type Tagging } from '../../tagger/decode/choice.ts';
-import { type ListEntry, listEntries } from '../../tagger/features/lists.ts';
-import { attributes } from '../../tagger/labels.ts';
-import type { Span } from '../../text/span.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { headingSpan, indexAfter } from '#extractors/annotations/spans.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import { compareProminence } from '#extractors/outline/headings/prominence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { bestValue, type Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { accepted, sameVerdict, sourced, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { type ListEntry, listEntries } from '#extractors/tagger/features/lists.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 export type Heading = Reading<HeadingAnnotation>;

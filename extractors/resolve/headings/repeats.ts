@@ -1,10 +1,10 @@
 // Drops repeated headings: those that name the same item again, and lead-ins that recur.
-import { textKey } from '../../annotations/quotes.ts';
-import { overlapIndex } from '../../annotations/spans.ts';
-import { titleOverlap } from '../../outline/document/agenda-entries.ts';
-import { headsPeople } from '../../outline/headings/header-labels.ts';
-import { segmentThresholds } from '../../outline/thresholds.ts';
-import { sliceOf } from '../../text/span.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import { titleOverlap } from '#extractors/outline/document/agenda-entries.ts';
+import { headsPeople } from '#extractors/outline/headings/header-labels.ts';
+import { segmentThresholds } from '#extractors/outline/thresholds.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { type Heading, type Outline, textBelow } from './outline.ts';
 
 interface Named {

@@ -1,7 +1,7 @@
 // Keeps the cells of a table row in one item, so that no item takes the case number or the verdict of the next row.
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { isWorded } from '../../outline/headings/heading.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { isWorded } from '#extractors/outline/headings/heading.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isReference, type Row, rowsIn } from '../regions/rows.ts';
 import { outcomeTables } from '../regions/tables.ts';
 import { type Heading, numberOf, type Outline } from './outline.ts';

@@ -1,11 +1,11 @@
 // Takes headings from forms and table rows, whose structure shows where an item begins.
-import { barredBy } from '../../annotations/regions.ts';
-import { byStart, hull, spansIn } from '../../annotations/spans.ts';
-import { isWorded } from '../../outline/headings/heading.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import { wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { barredBy } from '#extractors/annotations/regions.ts';
+import { byStart, hull, spansIn } from '#extractors/annotations/spans.ts';
+import { isWorded } from '#extractors/outline/headings/heading.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import { wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { formsIn, titleLabels } from '../regions/forms.ts';
 import { isReference, type Row } from '../regions/rows.ts';
 import { outcomeTables, titleRows, verdictTables } from '../regions/tables.ts';

@@ -2,16 +2,16 @@
 //
 //   A. Lease of the pier          310412   Sponsor: Ada Quill          • Minutes of 3 May
 //   B. Sale of the ferry                   Selling the ferry.          • Bills for May
-import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import { isNever } from '../../outline/headings/heading-score.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { sectionLabel } from '../../outline/sections/labels.ts';
-import { namesSponsor } from '../../parse/items/sponsors.ts';
-import { listEntries } from '../../tagger/features/lists.ts';
-import { memoised } from '../../text/memoised.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { hull, indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { isNever } from '#extractors/outline/headings/heading-score.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sectionLabel } from '#extractors/outline/sections/labels.ts';
+import { namesSponsor } from '#extractors/parse/items/sponsors.ts';
+import { listEntries } from '#extractors/tagger/features/lists.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { type Heading, numberOf, type Outline, withoutColon } from './outline.ts';
 
 /** The span is the paragraph. */

@@ -1,10 +1,10 @@
 // Accepts the headings that the network doubts, if they complete a sequence of others.
-import type { Line } from '../../layout/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted, isAccepted, sameVerdict } from '../../tagger/decode/choice.ts';
-import type { Verdict } from '../../tagger/verdicts.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { accepted, isAccepted, sameVerdict } from '#extractors/tagger/decode/choice.ts';
+import type { Verdict } from '#extractors/tagger/verdicts.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Heading, maxMarkGap, type Outline, proposedHeadings, textBelow } from './outline.ts';
 
 /** The rules' confidence in headings that are numbered without a gap. */

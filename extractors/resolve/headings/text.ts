@@ -1,16 +1,16 @@
 // Drops the headings that are part of an item's text.
-import { textKey } from '../../annotations/quotes.ts';
-import { hull, indexAfter, sharedLength, spansIn } from '../../annotations/spans.ts';
-import type { Block } from '../../layout/model.ts';
-import { isNever } from '../../outline/headings/heading-score.ts';
-import { isItemLabel, itemSections } from '../../outline/outline/labelled-items.ts';
-import { labelRole, sectionLabel } from '../../outline/sections/labels.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { pairBeforeMotion } from '../../parse/votes/mover-pairs.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import { isSentence } from '../../tagger/tokens.ts';
-import { hasPhrase, startsWithPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { hull, indexAfter, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import { isNever } from '#extractors/outline/headings/heading-score.ts';
+import { isItemLabel, itemSections } from '#extractors/outline/outline/labelled-items.ts';
+import { labelRole, sectionLabel } from '#extractors/outline/sections/labels.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { pairBeforeMotion } from '#extractors/parse/votes/mover-pairs.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import { isSentence } from '#extractors/tagger/tokens.ts';
+import { hasPhrase, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Heading, maxMarkGap, numberedAbove, type Outline, textBelow } from './outline.ts';
 
 /** Items of any lists that show a prominent line to be a label. */

@@ -1,14 +1,14 @@
 // Corrects where titles begin and end.
 
-import { hull, indexAfter } from '../../annotations/spans.ts';
-import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '../../layout/model.ts';
-import { filedAs } from '../../layout/number-marks.ts';
-import { isWorded } from '../../outline/headings/heading.ts';
-import { isItemLabel } from '../../outline/outline/labelled-items.ts';
-import { isFileNumber } from '../../outline/titles/title-block.ts';
-import { resultFieldIn } from '../../parse/decisions/result-lines.ts';
-import { wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { hull, indexAfter } from '#extractors/annotations/spans.ts';
+import { type Block, firstLine, type Line, lastLine, type PlacedWord } from '#extractors/layout/model.ts';
+import { filedAs } from '#extractors/layout/number-marks.ts';
+import { isWorded } from '#extractors/outline/headings/heading.ts';
+import { isItemLabel } from '#extractors/outline/outline/labelled-items.ts';
+import { isFileNumber } from '#extractors/outline/titles/title-block.ts';
+import { resultFieldIn } from '#extractors/parse/decisions/result-lines.ts';
+import { wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { titleLabels } from '../regions/forms.ts';
 import { type Heading, type Outline, textBelow, withoutColon } from './outline.ts';
 

@@ -1,9 +1,9 @@
 // Removes passages from a layout, and moves what is found in the rest back to the whole text.
-import { hull, indexAfter, spansIn } from '../../annotations/spans.ts';
-import { writeCanonical } from '../../layout/canonical.ts';
-import type { Layout, Line } from '../../layout/model.ts';
-import { memoised } from '../../text/memoised.ts';
-import type { Span } from '../../text/span.ts';
+import { hull, indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import { writeCanonical } from '#extractors/layout/canonical.ts';
+import type { Layout, Line } from '#extractors/layout/model.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 interface Abridged {
   readonly layout: Layout;

@@ -1,12 +1,12 @@
 // Holds every role to the map of regions: its candidates before it is resolved, and its facts afterwards.
-import { type FactAnnotation, passagesOf } from '../../annotations/annotation.ts';
-import { barredBy, bars, type Region, type RegionKind } from '../../annotations/regions.ts';
-import { hull, united } from '../../annotations/spans.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import type { Verdict } from '../../tagger/verdicts.ts';
-import { memoised } from '../../text/memoised.ts';
-import { outside, overlaps, type Span } from '../../text/span.ts';
+import { type FactAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
+import { barredBy, bars, type Region, type RegionKind } from '#extractors/annotations/regions.ts';
+import { hull, united } from '#extractors/annotations/spans.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import type { Verdict } from '#extractors/tagger/verdicts.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { outside, overlaps, type Span } from '#extractors/text/span.ts';
 import { constrained, type Resolved } from '../constraints.ts';
 import { regionsOf } from './regions.ts';
 

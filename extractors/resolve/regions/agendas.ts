@@ -3,18 +3,18 @@
 //   There being no quorum, no action was taken.
 //   4. Water tower
 //   Award the contract to Brightcoat.      <- the wording of the agenda
-import type { Region } from '../../annotations/regions.ts';
-import { hull, itemSpan, spansIn, united } from '../../annotations/spans.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import { hasDecisionCue } from '../../outline/outline/decision-cues.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { consequenceReach, type QuorumStatement, quorumStatements } from '../../parse/meeting/quorum.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { acceptedOnce } from '../../tagger/decode/choice.ts';
-import { findPhrases, hasPhrase, openingOf } from '../../text/phrases/matcher.ts';
-import { outside, type Span, sliceOf } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { hull, itemSpan, spansIn, united } from '#extractors/annotations/spans.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import { hasDecisionCue } from '#extractors/outline/outline/decision-cues.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { consequenceReach, type QuorumStatement, quorumStatements } from '#extractors/parse/meeting/quorum.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { acceptedOnce } from '#extractors/tagger/decode/choice.ts';
+import { findPhrases, hasPhrase, openingOf } from '#extractors/text/phrases/matcher.ts';
+import { outside, type Span, sliceOf } from '#extractors/text/span.ts';
 import { isUnderDecisionLabel, reportsDecision } from './own-business.ts';
 import type { Survey } from './survey.ts';
 

@@ -6,18 +6,18 @@
 //   Appendix 1 to Minute 2                  <- from here
 //   RESOLVED that a fountain be built.      <- to here
 //   3. Harbour
-import type { Region } from '../../annotations/regions.ts';
-import { indexAfter } from '../../annotations/spans.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { firstLine } from '../../layout/model.ts';
-import { numberMark } from '../../layout/number-marks.ts';
-import { isAppendixLabel, isBareLabel, opensAppendix, opensPage } from '../../outline/document/appendices.ts';
-import type { ItemSegment } from '../../outline/model.ts';
-import { continuations, type Numbered } from '../../outline/numbering/continuation.ts';
-import { sectionLabel } from '../../outline/sections/labels.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
-import { fold } from '../../text/folding.ts';
-import type { Span } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { indexAfter } from '#extractors/annotations/spans.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { firstLine } from '#extractors/layout/model.ts';
+import { numberMark } from '#extractors/layout/number-marks.ts';
+import { isAppendixLabel, isBareLabel, opensAppendix, opensPage } from '#extractors/outline/document/appendices.ts';
+import type { ItemSegment } from '#extractors/outline/model.ts';
+import { continuations, type Numbered } from '#extractors/outline/numbering/continuation.ts';
+import { sectionLabel } from '#extractors/outline/sections/labels.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Survey } from './survey.ts';
 
 /** From this probability of some decision there, the text above a label has decided its item. */

@@ -3,16 +3,16 @@
 //   1. Minutes of the last meeting
 //   Minute 7 should read: "RESOLVED that a grant of £750 be made."      <- that meeting's decision
 //   RESOLVED that the minutes be approved as corrected.
-import type { Region } from '../../annotations/regions.ts';
-import { hull, spansIn, united } from '../../annotations/spans.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { hull, spansIn, united } from '#extractors/annotations/spans.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { firstPhrase, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isOwnAct, reportsDecision } from './own-business.ts';
 import type { Survey } from './survey.ts';
 

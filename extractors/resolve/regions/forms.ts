@@ -3,15 +3,15 @@
 //   2.  File number:   P-2031-14
 //       Applicant:     Ann Holm
 //       Decision:      Refused
-import { textKey } from '../../annotations/quotes.ts';
-import type { Region } from '../../annotations/regions.ts';
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { listMatcher, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isReference, type Row, rowRegions, rowsIn } from './rows.ts';
 
 interface Field extends Row {

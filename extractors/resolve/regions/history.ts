@@ -1,16 +1,16 @@
 // Maps the history of each case. Where no label ends it, the network says where this meeting resumes.
-import type { Region } from '../../annotations/regions.ts';
-import { hull, spanDice, spansIn, united } from '../../annotations/spans.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { ItemSegment } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { type HistoryPassage, hasRunInLabel, historyIn, isOtherBody } from '../../parse/history/history.ts';
-import { isAccepted } from '../../tagger/decode/choice.ts';
-import { listEntries } from '../../tagger/features/lists.ts';
-import { wordCount } from '../../text/characters.ts';
-import { memoised } from '../../text/memoised.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { hull, spanDice, spansIn, united } from '#extractors/annotations/spans.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { ItemSegment } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { type HistoryPassage, hasRunInLabel, historyIn, isOtherBody } from '#extractors/parse/history/history.ts';
+import { isAccepted } from '#extractors/tagger/decode/choice.ts';
+import { listEntries } from '#extractors/tagger/features/lists.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Survey } from './survey.ts';
 
 /** The span similarity from which a candidate is a whole section. */

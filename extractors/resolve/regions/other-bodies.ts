@@ -2,16 +2,16 @@
 //
 //   The Planning Commission approved this item on 3 March.
 //   Permission was granted by the District Council.
-import { spansIn } from '../../annotations/spans.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import type { ItemSegment } from '../../outline/model.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { namesConsentList } from '../../parse/items/consent.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findPhrases, hasPhrase, longestAt, type PhraseMatch } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import type { ItemSegment } from '#extractors/outline/model.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { namesConsentList } from '#extractors/parse/items/consent.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findPhrases, hasPhrase, longestAt, type PhraseMatch } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isOwnAct, isUnderDecisionLabel, ownNames, reportsDecision } from './own-business.ts';
 import { isOfOtherTime } from './quotations.ts';
 import type { Survey } from './survey.ts';

@@ -1,16 +1,16 @@
 // The signs that a passage is this meeting's own business, within text that is not.
-import { ruleAnnotations } from '../../annotations/merge.ts';
-import { hull, spansIn } from '../../annotations/spans.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import type { ItemSegment } from '../../outline/model.ts';
-import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
-import { bodiesIn } from '../../parse/history/heads.ts';
-import { isOtherBody } from '../../parse/history/history.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
-import { outside, overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { ruleAnnotations } from '#extractors/annotations/merge.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import type { ItemSegment } from '#extractors/outline/model.ts';
+import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
+import { bodiesIn } from '#extractors/parse/history/heads.ts';
+import { isOtherBody } from '#extractors/parse/history/history.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { outside, overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Survey } from './survey.ts';
 
 /** Each vote in a range, from the start of the decision that it settles. */

@@ -3,23 +3,23 @@
 //   Background
 //   The Council began the trial on 28 January. Its minute reads:
 //   "The motion was carried by 21 votes to 2. Bo Ek was absent."
-import type { Region } from '../../annotations/regions.ts';
-import { hull, itemIndexAt, overlap, sameSpan, spansIn, united } from '../../annotations/spans.ts';
-import type { ItemSegment, SectionSegment } from '../../outline/model.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { bodiesIn } from '../../parse/history/heads.ts';
-import { isUnderDatedLabel } from '../../parse/history/history.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { bestValue, type Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import { listEntries } from '../../tagger/features/lists.ts';
-import { attributes } from '../../tagger/labels.ts';
-import { findDates } from '../../text/dates.ts';
-import { fold } from '../../text/folding.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { outside, type Span, sliceOf } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { hull, itemIndexAt, overlap, sameSpan, spansIn, united } from '#extractors/annotations/spans.ts';
+import type { ItemSegment, SectionSegment } from '#extractors/outline/model.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { bodiesIn } from '#extractors/parse/history/heads.ts';
+import { isUnderDatedLabel } from '#extractors/parse/history/history.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { bestValue, type Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import { listEntries } from '#extractors/tagger/features/lists.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { outside, type Span, sliceOf } from '#extractors/text/span.ts';
 import { areOtherGrants, claimOf } from '../claims.ts';
 import { isInRunOfDecisions } from './own-business.ts';
 import type { Survey } from './survey.ts';

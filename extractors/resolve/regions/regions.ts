@@ -1,13 +1,13 @@
 // Maps the regions of a meeting before any role is resolved.
 
-import type { Region } from '../../annotations/regions.ts';
-import { byStart, hull } from '../../annotations/spans.ts';
-import { layoutThresholds } from '../../layout/thresholds.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { sliceOf } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { byStart, hull } from '#extractors/annotations/spans.ts';
+import { layoutThresholds } from '#extractors/layout/thresholds.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { agendaRegions } from './agendas.ts';
 import { appendixRegions } from './appendices.ts';
 import { correctionRegions } from './corrections.ts';

@@ -3,18 +3,18 @@
 //   6. Planning decisions notified by the District Council
 //   24/0117/FUL Porch at 3 Mill Lane. Permission granted.      <- the district's decision
 //   RESOLVED that the decisions be noted.
-import type { Region } from '../../annotations/regions.ts';
-import { hull, itemSpan, spansIn, united } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { ItemSegment } from '../../outline/model.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findDates } from '../../text/dates.ts';
-import { hasPhrase, listMatcher } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { outside, type Span, sliceOf } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { hull, itemSpan, spansIn, united } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { ItemSegment } from '#extractors/outline/model.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { outside, type Span, sliceOf } from '#extractors/text/span.ts';
 import { decidedByOthers } from './other-bodies.ts';
 import { isOwnAct, isUnderDecisionLabel, ownNames, votedIn } from './own-business.ts';
 import { rulingsOfAuthorities } from './rulings.ts';

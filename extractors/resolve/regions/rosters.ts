@@ -1,8 +1,8 @@
 // Finds the rosters: runs of attendees with no business between them.
-import type { Region } from '../../annotations/regions.ts';
-import { byStart, hull, overlapIndex } from '../../annotations/spans.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import type { Span } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { byStart, hull, overlapIndex } from '#extractors/annotations/spans.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Survey } from './survey.ts';
 
 /** Characters between two names of a roster: room for a title and a label. */

@@ -1,14 +1,14 @@
 // The rows of a meeting, each with its list number set apart. A paragraph outside a table is a row of one cell.
 
-import { ruleAnnotations } from '../../annotations/merge.ts';
-import type { Region } from '../../annotations/regions.ts';
-import { hull, overlapIndex } from '../../annotations/spans.ts';
-import { type Cell, cellsOf, rowsOf } from '../../layout/tables/table-view.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { Tagging } from '../../tagger/decode/choice.ts';
-import { type ListEntry, listEntries } from '../../tagger/features/lists.ts';
-import { memoised } from '../../text/memoised.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { ruleAnnotations } from '#extractors/annotations/merge.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { hull, overlapIndex } from '#extractors/annotations/spans.ts';
+import { type Cell, cellsOf, rowsOf } from '#extractors/layout/tables/table-view.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { type ListEntry, listEntries } from '#extractors/tagger/features/lists.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 
 export interface Row extends Span {
   /** The number that opens it, which is in none of the cells. */

@@ -3,14 +3,14 @@
 //   The county has decided on these applications:        The tribunal has decided the appeal.
 //   3 Mill Lane, a porch: refused      <- the county's   Ruling: Dismissed.      <- the tribunal's
 //                                                        Decision: Noted.
-import { spansIn } from '../../annotations/spans.ts';
-import { regionMatchers } from '../../languages/matchers/regions.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { wordCount } from '../../text/characters.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { namesAuthority } from './other-bodies.ts';
 import { isOwnAct, isUnderDecisionLabel } from './own-business.ts';
 import type { Survey } from './survey.ts';

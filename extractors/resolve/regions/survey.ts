@@ -1,16 +1,16 @@
 // Gives the detectors of regions a provisional outline and meeting, since the rules alone may have either wrong.
-import type { HeadingAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
-import { completed } from '../../assemble/completion.ts';
-import { buildMeeting } from '../../assemble/meeting.ts';
-import { outlineOf } from '../../assemble/outline.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { meetingHeads } from '../../parse/history/heads.ts';
-import type { ThisMeeting } from '../../parse/history/history.ts';
-import type { Candidate } from '../../tagger/decode/candidates.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { indexAfter, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { completed } from '#extractors/assemble/completion.ts';
+import { buildMeeting } from '#extractors/assemble/meeting.ts';
+import { outlineOf } from '#extractors/assemble/outline.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { meetingHeads } from '#extractors/parse/history/heads.ts';
+import type { ThisMeeting } from '#extractors/parse/history/history.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { resolveFields } from '../fields.ts';
 import { undividedHeadings } from '../headings/headings.ts';
 

@@ -3,16 +3,16 @@
 //   4.   ORD. 2031-14   To close the lane behind the dairy
 //
 //   Harbour Scouts   A new roof   £900   Approved.
-import type { Region } from '../../annotations/regions.ts';
-import { hull, overlapIndex, spansIn } from '../../annotations/spans.ts';
-import type { Cell } from '../../layout/tables/table-view.ts';
-import { isWorded } from '../../outline/headings/heading.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { accepted, type Tagging } from '../../tagger/decode/choice.ts';
-import { memoised } from '../../text/memoised.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { hull, overlapIndex, spansIn } from '#extractors/annotations/spans.ts';
+import type { Cell } from '#extractors/layout/tables/table-view.ts';
+import { isWorded } from '#extractors/outline/headings/heading.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isReference, type Row, rowRegions, rowsIn } from './rows.ts';
 
 export interface TitleRow extends Row {

@@ -1,13 +1,13 @@
 // Checks the counts of a vote against its names and its result. What disagrees is left out, with the reason.
-import { countedOptions, type NamedVote } from '../../annotations/annotation.ts';
-import { hull } from '../../annotations/spans.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { optionsOf } from '../../parse/votes/options.ts';
-import { fold } from '../../text/folding.ts';
-import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { countedOptions, type NamedVote } from '#extractors/annotations/annotation.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { optionsOf } from '#extractors/parse/votes/options.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { firstPhrase, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { read, scopeOf, sizeOfBody, textOf, type Vote, type VoteContext, withheld, wordsOf } from './context.ts';
 
 /** Characters before and after the voters that were read, in which the same roll call may go on. */

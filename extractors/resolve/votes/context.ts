@@ -1,18 +1,18 @@
 // What the constraints on votes know of the document, and what the parsers read in a vote.
 
-import { type AttendeeAnnotation, passagesOf, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { indexAfter, sameSpan, spansIn, united } from '../../annotations/spans.ts';
-import type { PartyScope } from '../../assemble/details/parties.ts';
-import { attendeeFinder } from '../../parse/people/entries.ts';
-import type { Statement } from '../../parse/statements/statements.ts';
-import { statementsIn } from '../../parse/statements/text-statements.ts';
-import { hasBothSides, type VoteCounts } from '../../parse/votes/counts.ts';
-import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
-import { factsIn, withMarkedCounts } from '../../parse/votes/vote-text.ts';
-import { type CountedVote, countVote } from '../../parse/votes/votes.ts';
-import type { Outlined } from '../../tagger/decode/choice.ts';
-import { memoised } from '../../text/memoised.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { type AttendeeAnnotation, passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { indexAfter, sameSpan, spansIn, united } from '#extractors/annotations/spans.ts';
+import type { PartyScope } from '#extractors/assemble/details/parties.ts';
+import { attendeeFinder } from '#extractors/parse/people/entries.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { statementsIn } from '#extractors/parse/statements/text-statements.ts';
+import { hasBothSides, type VoteCounts } from '#extractors/parse/votes/counts.ts';
+import type { VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
+import { factsIn, withMarkedCounts } from '#extractors/parse/votes/vote-text.ts';
+import { type CountedVote, countVote } from '#extractors/parse/votes/votes.ts';
+import type { Outlined } from '#extractors/tagger/decode/choice.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 export interface VoteContext extends Outlined {

@@ -1,19 +1,19 @@
 // Constraints on the values of a vote: its counts agree with the names, the size of the body and the result.
 
-import { countedOptions } from '../../annotations/annotation.ts';
-import { carried } from '../../annotations/matter.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { isParty } from '../../assemble/details/parties.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { isNegated } from '../../parse/empty-fields.ts';
-import { hasBothSides, unassignedCounts, type VoteCounts } from '../../parse/votes/counts.ts';
-import { countAt } from '../../parse/votes/vote-text.ts';
-import { countVote, reconciled } from '../../parse/votes/votes.ts';
-import { accepted } from '../../tagger/decode/choice.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
-import { wholeNumberOf } from '../../text/whole-numbers.ts';
+import { countedOptions } from '#extractors/annotations/annotation.ts';
+import { carried } from '#extractors/annotations/matter.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { isParty } from '#extractors/assemble/details/parties.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { isNegated } from '#extractors/parse/empty-fields.ts';
+import { hasBothSides, unassignedCounts, type VoteCounts } from '#extractors/parse/votes/counts.ts';
+import { countAt } from '#extractors/parse/votes/vote-text.ts';
+import { countVote, reconciled } from '#extractors/parse/votes/votes.ts';
+import { accepted } from '#extractors/tagger/decode/choice.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { wholeNumberOf } from '#extractors/text/whole-numbers.ts';
 import { itemAround } from '../decisions/context.ts';
 import {
   isCounted,

@@ -1,22 +1,22 @@
 // Constraints on where votes are: one for each motion and each tally, and none where no vote was held.
 
-import { barredSpans } from '../../annotations/regions.ts';
-import { hull, indexAfter, sharedLength, spansIn, united } from '../../annotations/spans.ts';
-import { eraOf } from '../../assemble/era.ts';
-import { maxLinkDistance } from '../../assemble/placement.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { rulingIn } from '../../parse/decisions/rulings.ts';
-import type { Statement } from '../../parse/statements/statements.ts';
-import type { VoteCounts } from '../../parse/votes/counts.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { printedVotesIn } from '../../parse/votes/printed-votes.ts';
-import { namesSupporters, type VoteFacts } from '../../parse/votes/vote-facts.ts';
-import { namesOnlyMovers } from '../../parse/votes/vote-text.ts';
-import { mostlyAttend } from '../../parse/votes/votes.ts';
-import { firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
-import { quotingRoles } from '../../validation/unexplained.ts';
+import { barredSpans } from '#extractors/annotations/regions.ts';
+import { hull, indexAfter, sharedLength, spansIn, united } from '#extractors/annotations/spans.ts';
+import { eraOf } from '#extractors/assemble/era.ts';
+import { maxLinkDistance } from '#extractors/assemble/placement.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { rulingIn } from '#extractors/parse/decisions/rulings.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import type { VoteCounts } from '#extractors/parse/votes/counts.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { printedVotesIn } from '#extractors/parse/votes/printed-votes.ts';
+import { namesSupporters, type VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
+import { namesOnlyMovers } from '#extractors/parse/votes/vote-text.ts';
+import { mostlyAttend } from '#extractors/parse/votes/votes.ts';
+import { firstPhrase, hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
+import { quotingRoles } from '#extractors/validation/unexplained.ts';
 import { itemAround } from '../decisions/context.ts';
 import {
   isCounted,

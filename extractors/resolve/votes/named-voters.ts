@@ -1,22 +1,22 @@
 // Constraints on ballots: everybody who is named as voting has one, and no ordinary word has.
 
-import type { NamedVote } from '../../annotations/annotation.ts';
-import { byStart, disjoint, hull, overlap, sharedLength, united } from '../../annotations/spans.ts';
-import { namesIn } from '../../assemble/details/names.ts';
-import { isParty } from '../../assemble/details/parties.ts';
-import { cuesIn, detailWords, hasCue } from '../../assemble/details/words.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { listsIn } from '../../parse/votes/labelled-lists.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { followsTitle } from '../../parse/votes/names.ts';
-import { countedAs, totalsOf } from '../../parse/votes/options.ts';
-import { proseVoters } from '../../parse/votes/prose-voters.ts';
-import { talliesBelow } from '../../parse/votes/vote-text.ts';
-import type { VoterList } from '../../parse/votes/voters.ts';
-import { mostlyAttend } from '../../parse/votes/votes.ts';
-import { firstPhrase } from '../../text/phrases/matcher.ts';
-import { outside, type Span, sliceOf } from '../../text/span.ts';
+import type { NamedVote } from '#extractors/annotations/annotation.ts';
+import { byStart, disjoint, hull, overlap, sharedLength, united } from '#extractors/annotations/spans.ts';
+import { namesIn } from '#extractors/assemble/details/names.ts';
+import { isParty } from '#extractors/assemble/details/parties.ts';
+import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { listsIn } from '#extractors/parse/votes/labelled-lists.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { followsTitle } from '#extractors/parse/votes/names.ts';
+import { countedAs, totalsOf } from '#extractors/parse/votes/options.ts';
+import { proseVoters } from '#extractors/parse/votes/prose-voters.ts';
+import { talliesBelow } from '#extractors/parse/votes/vote-text.ts';
+import type { VoterList } from '#extractors/parse/votes/voters.ts';
+import { mostlyAttend } from '#extractors/parse/votes/votes.ts';
+import { firstPhrase } from '#extractors/text/phrases/matcher.ts';
+import { outside, type Span, sliceOf } from '#extractors/text/span.ts';
 import { isCounted, read, scopeOf, statementsAround, textOf, type Vote, type VoteContext, wordsOf } from './context.ts';
 import { isQuoted, parsedConfidence } from './extent.ts';
 

@@ -1,6 +1,6 @@
 // Checks the counts of a vote against the number of those who could vote.
-import { hasBothSides, noCounts } from '../../parse/votes/counts.ts';
-import { unlistedVotersIn } from '../../parse/votes/unlisted-voters.ts';
+import { hasBothSides, noCounts } from '#extractors/parse/votes/counts.ts';
+import { unlistedVotersIn } from '#extractors/parse/votes/unlisted-voters.ts';
 import { itemAround } from '../decisions/context.ts';
 import { read, sizeOfBody, total, type Vote, type VoteContext, withheld, wordsOf } from './context.ts';
 

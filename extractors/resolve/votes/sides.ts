@@ -1,19 +1,19 @@
 // Constraints for text that mentions the sides of a vote without counting them.
-import { carried } from '../../annotations/matter.ts';
-import { disjoint, hull, sharedLength, united, withinLine } from '../../annotations/spans.ts';
-import { hasGrounds } from '../../parse/decisions/grounds.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { neither, nothing, opensEmptyField } from '../../parse/empty-fields.ts';
-import type { Statement } from '../../parse/statements/statements.ts';
-import { hasBothSides } from '../../parse/votes/counts.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { namesSupporters } from '../../parse/votes/vote-facts.ts';
-import { yesOrNo } from '../../text/international.ts';
-import { findPhrases, firstPhrase, hasPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { carried } from '#extractors/annotations/matter.ts';
+import { disjoint, hull, sharedLength, united, withinLine } from '#extractors/annotations/spans.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { neither, nothing, opensEmptyField } from '#extractors/parse/empty-fields.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { hasBothSides } from '#extractors/parse/votes/counts.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { namesSupporters } from '#extractors/parse/votes/vote-facts.ts';
+import { yesOrNo } from '#extractors/text/international.ts';
+import { findPhrases, firstPhrase, hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { itemAround, reportedOutcome } from '../decisions/context.ts';
 import {
   isCounted,

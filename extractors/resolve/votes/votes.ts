@@ -1,14 +1,14 @@
 // Chooses the votes. The network and the rules say where they are; their counts come from the parsers.
 
-import type { VoteAnnotation } from '../../annotations/annotation.ts';
-import { hull, indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
-import { pairBeforeMotion } from '../../parse/votes/mover-pairs.ts';
-import { untalliedMovers } from '../../parse/votes/untallied.ts';
-import { bestValue } from '../../tagger/decode/candidates.ts';
-import { accepted, sameVerdict, sourced } from '../../tagger/decode/choice.ts';
-import { attributes } from '../../tagger/labels.ts';
-import type { Verdict } from '../../tagger/verdicts.ts';
-import type { Span } from '../../text/span.ts';
+import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, indexAfter, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { pairBeforeMotion } from '#extractors/parse/votes/mover-pairs.ts';
+import { untalliedMovers } from '#extractors/parse/votes/untallied.ts';
+import { bestValue } from '#extractors/tagger/decode/candidates.ts';
+import { accepted, sameVerdict, sourced } from '#extractors/tagger/decode/choice.ts';
+import { attributes } from '#extractors/tagger/labels.ts';
+import type { Verdict } from '#extractors/tagger/verdicts.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { type DecisionContext, isAboutAnother, itemAround } from '../decisions/context.ts';
 import { countedNamesAreComplete, namesFitCounts, resultAgreesWithCounts } from './agreement.ts';

@@ -1,14 +1,14 @@
 // Finds the attachments that the minutes list or name, under items or for the whole document.
-import type { AttachmentAnnotation, AttachmentEntry } from '../../annotations/annotation.ts';
-import { hull, underOf } from '../../annotations/spans.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { enclosuresIn } from '../../outline/sections/enclosure-lines.ts';
-import { appendicesOf, attachmentFor } from '../../parse/attachments/appended-pages.ts';
-import { ownerOf } from '../../parse/attachments/citations.ts';
-import { readLists } from '../../parse/attachments/entry.ts';
-import { type List, rowOf } from '../../parse/attachments/rows.ts';
-import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { AttachmentAnnotation, AttachmentEntry } from '#extractors/annotations/annotation.ts';
+import { hull, underOf } from '#extractors/annotations/spans.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { enclosuresIn } from '#extractors/outline/sections/enclosure-lines.ts';
+import { appendicesOf, attachmentFor } from '#extractors/parse/attachments/appended-pages.ts';
+import { ownerOf } from '#extractors/parse/attachments/citations.ts';
+import { readLists } from '#extractors/parse/attachments/entry.ts';
+import { type List, rowOf } from '#extractors/parse/attachments/rows.ts';
+import { attachmentThresholds as t } from '#extractors/parse/attachments/thresholds.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { ruled } from '../ruled.ts';
 import { listInColumn } from './column.ts';
 import { listsOfItem, listsWithin } from './lists.ts';

@@ -3,14 +3,14 @@
 //   No.   Item           Led by      Handouts
 //   2     Apiary lease   Ann Holm    a) Draft lease
 //                                    b) Site map
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import type { Extent } from '../../layout/tables/column-headers.ts';
-import { type Cell, cellsOf, rowsOf } from '../../layout/tables/table-view.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { type List, rowOf } from '../../parse/attachments/rows.ts';
-import { memoised } from '../../text/memoised.ts';
-import { wholeIn } from '../../text/phrases/matcher.ts';
-import { overlaps, sliceOf } from '../../text/span.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import type { Extent } from '#extractors/layout/tables/column-headers.ts';
+import { type Cell, cellsOf, rowsOf } from '#extractors/layout/tables/table-view.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { type List, rowOf } from '#extractors/parse/attachments/rows.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, sliceOf } from '#extractors/text/span.ts';
 import { partsOf } from './inline-entries.ts';
 
 /** With fewer cells, a row is a label with its value. */

@@ -1,8 +1,8 @@
 // Splits a line that lists several attachments into its entries.
 
-import type { Segmented } from '../../outline/model.ts';
-import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { attachmentThresholds as t } from '#extractors/parse/attachments/thresholds.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 
 /**
  * `Bilag: Notat; Kort`, also with a blank cell between: several entries on the label's own line, parted by semicolons.

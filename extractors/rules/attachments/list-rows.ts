@@ -1,16 +1,16 @@
 // Divides the text of a list into its rows, each with the lines that it wraps to.
 
-import { hull } from '../../annotations/spans.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import { type Block, type Layout, type Line, sameRow } from '../../layout/model.ts';
-import { columnAt, rowAt, tableAt } from '../../layout/tables/table-view.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { leadingEdge, trailingEdge } from '../../parse/attachments/edges.ts';
-import { labelOf, runningNumber, wordingOf } from '../../parse/attachments/fields.ts';
-import { bullet, cellsOf, type Row, rowOf, textOf } from '../../parse/attachments/rows.ts';
-import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
-import { fileNameOf } from '../../text/file-names.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { type Block, type Layout, type Line, sameRow } from '#extractors/layout/model.ts';
+import { columnAt, rowAt, tableAt } from '#extractors/layout/tables/table-view.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { leadingEdge, trailingEdge } from '#extractors/parse/attachments/edges.ts';
+import { labelOf, runningNumber, wordingOf } from '#extractors/parse/attachments/fields.ts';
+import { bullet, cellsOf, type Row, rowOf, textOf } from '#extractors/parse/attachments/rows.ts';
+import { attachmentThresholds as t } from '#extractors/parse/attachments/thresholds.ts';
+import { fileNameOf } from '#extractors/text/file-names.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 
 /** A line, or a row of a table. */
 export interface PrintedRow extends Row {

@@ -7,16 +7,16 @@
 //                 Plan.pdf
 //   Mr. Holm presented the plan. ← text again
 
-import { attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { Line } from '../../layout/model.ts';
-import type { ItemSegment, SectionSegment, Segmented } from '../../outline/model.ts';
-import { attachmentEntry } from '../../parse/attachments/entry.ts';
-import { cellsOf, type List, type Row, rowOf, textOf } from '../../parse/attachments/rows.ts';
-import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
-import { fileNameOf, isSizedFile } from '../../text/file-names.ts';
-import { startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import type { ItemSegment, SectionSegment, Segmented } from '#extractors/outline/model.ts';
+import { attachmentEntry } from '#extractors/parse/attachments/entry.ts';
+import { cellsOf, type List, type Row, rowOf, textOf } from '#extractors/parse/attachments/rows.ts';
+import { attachmentThresholds as t } from '#extractors/parse/attachments/thresholds.ts';
+import { fileNameOf, isSizedFile } from '#extractors/text/file-names.ts';
+import { startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { partsOf } from './inline-entries.ts';
 import { isNextEntry, leavesList, rowsIn } from './list-rows.ts';
 

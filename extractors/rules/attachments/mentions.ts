@@ -5,14 +5,20 @@
 //   Financial Reports. See attached.                          → Financial Reports
 //   See attached report.                                      → attached report
 
-import { type AttachmentMatchers, attachmentMatchers } from '../../languages/matchers/attachments.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { isOfOtherPaper } from '../../parse/attachments/citations.ts';
-import { attachmentThresholds as t } from '../../parse/attachments/thresholds.ts';
-import { findPhrases, hasPhrase, type PhraseMatch, startsWithPhrase, wholeIn } from '../../text/phrases/matcher.ts';
-import { wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { type AttachmentMatchers, attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { isOfOtherPaper } from '#extractors/parse/attachments/citations.ts';
+import { attachmentThresholds as t } from '#extractors/parse/attachments/thresholds.ts';
+import {
+  findPhrases,
+  hasPhrase,
+  type PhraseMatch,
+  startsWithPhrase,
+  wholeIn,
+} from '#extractors/text/phrases/matcher.ts';
+import { wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 
 export interface Mention {
   readonly name: Span;

@@ -1,15 +1,15 @@
 // Finds the attendees, with their status and role, and their arrivals and departures.
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { hull, spansIn } from '../../annotations/spans.ts';
-import type { RuleReading } from '../../assemble/draft.ts';
-import { isPartyName, nameWordsOf } from '../../languages/names/name-words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { Movement } from '../../parse/people/changes.ts';
-import { headMentions, movementsOf, remarkedMovements, withoutFalseReturns } from '../../parse/people/changes.ts';
-import type { Mention } from '../../parse/people/mentions.ts';
-import { participationOf } from '../../parse/people/participants.ts';
-import { nameKey } from '../../parse/people/person-match.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import type { RuleReading } from '#extractors/assemble/draft.ts';
+import { isPartyName, nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Movement } from '#extractors/parse/people/changes.ts';
+import { headMentions, movementsOf, remarkedMovements, withoutFalseReturns } from '#extractors/parse/people/changes.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { participationOf } from '#extractors/parse/people/participants.ts';
+import { nameKey } from '#extractors/parse/people/person-match.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { ruled } from '../ruled.ts';
 import { gather } from './collect-mentions.ts';
 import { itemAbsences } from './item-absences.ts';

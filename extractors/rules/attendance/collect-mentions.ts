@@ -1,9 +1,9 @@
 // Runs all attendance rules and collects their mentions of people.
 
-import { sameRow } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { Mention, Statements } from '../../parse/people/mentions.ts';
-import type { Span } from '../../text/span.ts';
+import { sameRow } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Mention, Statements } from '#extractors/parse/people/mentions.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Chunk, chunksOf, isBareLabel } from './chunks/chunks.ts';
 import { inReadingOrder } from './chunks/reading-order.ts';
 import { columnByColumn } from './chunks/side-by-side.ts';

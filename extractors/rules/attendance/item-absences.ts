@@ -3,18 +3,18 @@
 //   4. Harbour
 //   Approved.
 //   Absent: Bo Ek
-import { spansIn } from '../../annotations/spans.ts';
-import { labelOf } from '../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../languages/attendance/thresholds.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { itemReferenceIn } from '../../parse/items/item-references.ts';
-import type { Movement } from '../../parse/people/changes.ts';
-import type { Mention } from '../../parse/people/mentions.ts';
-import { peopleBeside } from '../../parse/people/name-ends.ts';
-import { fits, nameKey, nameMatchRank } from '../../parse/people/person-match.ts';
-import { talliesIn } from '../../parse/votes/ballots.ts';
-import { overlaps, type Span } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { itemReferenceIn } from '#extractors/parse/items/item-references.ts';
+import type { Movement } from '#extractors/parse/people/changes.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { peopleBeside } from '#extractors/parse/people/name-ends.ts';
+import { fits, nameKey, nameMatchRank } from '#extractors/parse/people/person-match.ts';
+import { talliesIn } from '#extractors/parse/votes/ballots.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
 import { isAttendanceItem } from './chunks/zone.ts';
 
 /**

@@ -2,14 +2,14 @@
 //
 //   The meeting reconvened on Thursday.
 //   Present: Ann Holm, Bo Ek
-import { spansIn } from '../../annotations/spans.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { Mention } from '../../parse/people/mentions.ts';
-import { fits, nameKey, nameMatchRank } from '../../parse/people/person-match.ts';
-import { talliesIn } from '../../parse/votes/ballots.ts';
-import { findPhrases, listMatcher } from '../../text/phrases/matcher.ts';
-import { overlaps, placedIn, type Span } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { fits, nameKey, nameMatchRank } from '#extractors/parse/people/person-match.ts';
+import { talliesIn } from '#extractors/parse/votes/ballots.ts';
+import { findPhrases, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, placedIn, type Span } from '#extractors/text/span.ts';
 import { gather } from './collect-mentions.ts';
 
 /** Characters after the words "reconvened" in which the roll begins: room for a date, a place and a heading. */

@@ -1,21 +1,21 @@
 // Finds the decisions and votes of an item.
 
-import type { Vote } from '../../../schemas/record.ts';
-import type { DecisionAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
-import { passagesOf } from '../../annotations/annotation.ts';
-import type { LinkedMatter } from '../../annotations/matter.ts';
-import { decided } from '../../annotations/outcome-table.ts';
-import { firstOffset, underOf, united } from '../../annotations/spans.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import type { FactContext, Scope } from '../../parse/context.ts';
-import { numberIn } from '../../parse/decisions/numbers.ts';
-import { type FoundOutcome, outcomeIn, outcomeWithAntecedent } from '../../parse/decisions/outcome.ts';
-import { classificationOf } from '../../parse/items/item-meta.ts';
-import { isForAnother, recommendedOutcome } from '../../parse/statements/own-recommendations.ts';
-import { withProposer } from '../../parse/votes/proposers.ts';
-import type { VoteFacts } from '../../parse/votes/vote-facts.ts';
-import { countVote, votePassages } from '../../parse/votes/votes.ts';
-import { spanKey } from '../../text/span.ts';
+import type { DecisionAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import type { LinkedMatter } from '#extractors/annotations/matter.ts';
+import { decided } from '#extractors/annotations/outcome-table.ts';
+import { firstOffset, underOf, united } from '#extractors/annotations/spans.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import type { FactContext, Scope } from '#extractors/parse/context.ts';
+import { numberIn } from '#extractors/parse/decisions/numbers.ts';
+import { type FoundOutcome, outcomeIn, outcomeWithAntecedent } from '#extractors/parse/decisions/outcome.ts';
+import { classificationOf } from '#extractors/parse/items/item-meta.ts';
+import { isForAnother, recommendedOutcome } from '#extractors/parse/statements/own-recommendations.ts';
+import { withProposer } from '#extractors/parse/votes/proposers.ts';
+import type { VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
+import { countVote, votePassages } from '#extractors/parse/votes/votes.ts';
+import { spanKey } from '#extractors/text/span.ts';
+import type { Vote } from '#schemas/record.ts';
 import { ruled } from '../ruled.ts';
 import type { DecisionCandidate } from './matters/candidate.ts';
 import { ofElection } from './matters/elections.ts';

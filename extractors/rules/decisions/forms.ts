@@ -1,6 +1,6 @@
 // Detects statement forms that add nothing to the wording of a motion: label lines, lone outcomes and tally leads.
-import { decisionThresholds as t } from '../../parse/decisions/thresholds.ts';
-import type { Statement } from '../../parse/statements/statements.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
 
 /** "Seconded: Cllr Holm": a label and a name, not part of the motion. */
 export function isLabelLine({ first, folded }: Statement['unit']): boolean {

@@ -1,19 +1,19 @@
 // Says what the rules have found of a matter: the meaning of its words, its vote and its result words.
 
-import type { VoteAnnotation } from '../../annotations/annotation.ts';
-import { droppedBy, type LinkedMatter } from '../../annotations/matter.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { decisionMatchers, matchesExcept } from '../../parse/decisions/matchers.ts';
-import { type FoundOutcome, isOperative, outcomeIn } from '../../parse/decisions/outcome.ts';
-import { resultMatchers } from '../../parse/decisions/rulings.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { decisionThresholds as t } from '../../parse/decisions/thresholds.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { wordCount } from '../../text/characters.ts';
-import { firstPhrase, hasPhrase } from '../../text/phrases/matcher.ts';
-import { wordKeys } from '../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
+import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { droppedBy, type LinkedMatter } from '#extractors/annotations/matter.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
+import { type FoundOutcome, isOperative, outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { firstPhrase, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { DecisionCandidate } from './matters/candidate.ts';
 import type { Matter } from './matters/matters.ts';
 

@@ -3,15 +3,15 @@
 //   Present: Ann Holm, Bo Ek
 //   The agenda was approved unanimously.      ← no heading above it
 //   1. The harbour
-import type { DecisionAnnotation } from '../../annotations/annotation.ts';
-import { passagesOf } from '../../annotations/annotation.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import { opensPage } from '../../outline/document/appendices.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { itemOver, withStrayItems } from '../../outline/stray-items.ts';
-import type { FactContext } from '../../parse/context.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { overlaps } from '../../text/span.ts';
+import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { opensPage } from '#extractors/outline/document/appendices.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { itemOver, withStrayItems } from '#extractors/outline/stray-items.ts';
+import type { FactContext } from '#extractors/parse/context.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import { decisionsOf } from './decisions.ts';
 
 /** Head and tail keep their spans, because attendance and signatures are still read from them. */

@@ -3,22 +3,22 @@
 //   Board meeting 1, 24 January 2023
 //     o The Board resolved to replace the pipes.      ← an item and its decision
 //     o The parking was discussed.                    ← an item
-import { hull } from '../../annotations/spans.ts';
-import { eraOfText } from '../../assemble/era.ts';
-import { kindMatchers } from '../../assemble/kind/matchers.ts';
-import { hasDate, isOfMinutes, titleOf, titlesIn, withoutAppendixLabel } from '../../assemble/kind/title.ts';
-import { itemsUnder } from '../../outline/items.ts';
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { itemSections } from '../../outline/outline/labelled-items.ts';
-import { labelKindOf } from '../../outline/sections/attendance-labels.ts';
-import { labelRole } from '../../outline/sections/labels.ts';
-import { columnRoles } from '../../outline/tables/column-roles.ts';
-import { hasDecidingWords } from '../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { headDatesIn } from '../../parse/meeting/printed-dates.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf, trimmed } from '../../text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { eraOfText } from '#extractors/assemble/era.ts';
+import { kindMatchers } from '#extractors/assemble/kind/matchers.ts';
+import { hasDate, isOfMinutes, titleOf, titlesIn, withoutAppendixLabel } from '#extractors/assemble/kind/title.ts';
+import { itemsUnder } from '#extractors/outline/items.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { itemSections } from '#extractors/outline/outline/labelled-items.ts';
+import { labelKindOf } from '#extractors/outline/sections/attendance-labels.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { columnRoles } from '#extractors/outline/tables/column-roles.ts';
+import { hasDecidingWords } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { headDatesIn } from '#extractors/parse/meeting/printed-dates.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { decisionsOf } from '../decisions/decisions.ts';
 import { headerOf } from '../meeting/meeting.ts';
 

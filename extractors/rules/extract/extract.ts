@@ -1,24 +1,24 @@
 // Recognises an extract: a file with one decided item. Alone, its heading has no series to be compared with, so the
 // subheadings of its case would pass for items, and the dates and bodies in it for those of the meeting.
-import { hull, indexAfter } from '../../annotations/spans.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import { layoutThresholds } from '../../layout/thresholds.ts';
-import { tailStart } from '../../outline/document/tail.ts';
-import { candidatesOf } from '../../outline/headings/candidates.ts';
-import type { Candidate } from '../../outline/headings/heading.ts';
-import { compareProminence } from '../../outline/headings/prominence.ts';
-import { itemsUnder } from '../../outline/items.ts';
-import { expectedKindOf } from '../../outline/kind/expected.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { itemSections } from '../../outline/outline/labelled-items.ts';
-import { labelKindOf } from '../../outline/sections/attendance-labels.ts';
-import { columnRoles } from '../../outline/tables/column-roles.ts';
-import { isOtherBody } from '../../parse/history/history.ts';
-import { meetingThresholds } from '../../parse/meeting/thresholds.ts';
-import { isLowercaseAt } from '../../text/characters.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { sliceOf } from '../../text/span.ts';
+import { hull, indexAfter } from '#extractors/annotations/spans.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { layoutThresholds } from '#extractors/layout/thresholds.ts';
+import { tailStart } from '#extractors/outline/document/tail.ts';
+import { candidatesOf } from '#extractors/outline/headings/candidates.ts';
+import type { Candidate } from '#extractors/outline/headings/heading.ts';
+import { compareProminence } from '#extractors/outline/headings/prominence.ts';
+import { itemsUnder } from '#extractors/outline/items.ts';
+import { expectedKindOf } from '#extractors/outline/kind/expected.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { itemSections } from '#extractors/outline/outline/labelled-items.ts';
+import { labelKindOf } from '#extractors/outline/sections/attendance-labels.ts';
+import { columnRoles } from '#extractors/outline/tables/column-roles.ts';
+import { isOtherBody } from '#extractors/parse/history/history.ts';
+import { meetingThresholds } from '#extractors/parse/meeting/thresholds.ts';
+import { isLowercaseAt } from '#extractors/text/characters.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { headerOf } from '../meeting/meeting.ts';
 import { decidingLabel, headOf, type Label, roleOf } from './labels.ts';
 

@@ -4,16 +4,17 @@
 //   24-01-2031 Finance Committee              ← another meeting
 //   Harbour Board, 12 March 2031, item 8:     ← the label, which may name the meeting
 //   Approved.
-import type { SectionRole } from '../../../schemas/record.ts';
-import type { MeetingHead } from '../../annotations/regions.ts';
-import { spansIn } from '../../annotations/spans.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { sectionLabel } from '../../outline/sections/labels.ts';
-import { outcomeIn } from '../../parse/decisions/outcome.ts';
-import { meetingHeads } from '../../parse/history/heads.ts';
-import { isOtherBody, type ThisMeeting } from '../../parse/history/history.ts';
-import { sliceOf } from '../../text/span.ts';
+
+import type { MeetingHead } from '#extractors/annotations/regions.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sectionLabel } from '#extractors/outline/sections/labels.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { meetingHeads } from '#extractors/parse/history/heads.ts';
+import { isOtherBody, type ThisMeeting } from '#extractors/parse/history/history.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import type { SectionRole } from '#schemas/record.ts';
 
 export interface Label {
   readonly block: Block;

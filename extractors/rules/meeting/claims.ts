@@ -1,5 +1,5 @@
 // Printed places that each tell a value → the value most of them tell, with its evidence and confidence.
-import type { Span } from '../../text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** One printed place that tells a value. */
 export interface Claim<T> {

@@ -1,10 +1,10 @@
 // Finds who decided an extract, and when: in its decision's label, or else in the page's header or footer.
-import type { Segmented } from '../../outline/model.ts';
-import { meetingHeads } from '../../parse/history/heads.ts';
-import type { HeadZone } from '../../parse/meeting/head-zone.ts';
-import { headDatesIn } from '../../parse/meeting/printed-dates.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { meetingHeads } from '#extractors/parse/history/heads.ts';
+import type { HeadZone } from '#extractors/parse/meeting/head-zone.ts';
+import { headDatesIn } from '#extractors/parse/meeting/printed-dates.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { type MeetingDate, meetingDateOf } from './meeting-date.ts';

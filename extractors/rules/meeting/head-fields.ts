@@ -3,15 +3,15 @@
 //   Dato:  3. maj 2024      Sted:  Rådhuset      ← several on a line
 //   Mødested     Byrådssalen                     ← cells of a row
 
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { HeadLabel } from '../../languages/word-lists/meeting-words.ts';
-import type { Block, Layout } from '../../layout/model.ts';
-import { rowAt } from '../../layout/tables/table-view.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { HeadZone } from '../../parse/meeting/head-zone.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { HeadLabel } from '#extractors/languages/word-lists/meeting-words.ts';
+import type { Block, Layout } from '#extractors/layout/model.ts';
+import { rowAt } from '#extractors/layout/tables/table-view.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { HeadZone } from '#extractors/parse/meeting/head-zone.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 
 export interface HeadField {
   readonly label: HeadLabel;

@@ -4,17 +4,17 @@
 //   Approved by Board, January 7th       ← is the approval's
 //   MINUTES, Tuesday, 8 December 2014    ← is the meeting's
 
-import { hull, spansIn } from '../../annotations/spans.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { latestMeetingHead } from '../../parse/history/heads.ts';
-import type { HeadZone } from '../../parse/meeting/head-zone.ts';
-import { datesOfHeading, headingOf, titleLinesOf } from '../../parse/meeting/heading.ts';
-import { type HeadDate, headDatesIn } from '../../parse/meeting/printed-dates.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { isoDate, weekdayOf } from '../../text/dates.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, type Span, sliceOf } from '../../text/span.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { latestMeetingHead } from '#extractors/parse/history/heads.ts';
+import type { HeadZone } from '#extractors/parse/meeting/head-zone.ts';
+import { datesOfHeading, headingOf, titleLinesOf } from '#extractors/parse/meeting/heading.ts';
+import { type HeadDate, headDatesIn } from '#extractors/parse/meeting/printed-dates.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import { isoDate, weekdayOf } from '#extractors/text/dates.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Claim, type Verdict, verdictsOf } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';

@@ -1,16 +1,17 @@
 // The title block → the meeting's title, number and kind, and what the paper says of its own state.
-import type { ApprovalStatus, Meeting } from '../../../schemas/record.ts';
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import { watermarkStatus } from '../../languages/watermark-status.ts';
-import { linesIn } from '../../layout/evidence.ts';
-import { watermarkThresholds } from '../../layout/geometry/thresholds.ts';
-import type { Line } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { type HeadZone, headZoneOf, type ZoneLine } from '../../parse/meeting/head-zone.ts';
-import { headDatesIn } from '../../parse/meeting/printed-dates.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { findPhrases, hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { watermarkStatus } from '#extractors/languages/watermark-status.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { watermarkThresholds } from '#extractors/layout/geometry/thresholds.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type HeadZone, headZoneOf, type ZoneLine } from '#extractors/parse/meeting/head-zone.ts';
+import { headDatesIn } from '#extractors/parse/meeting/printed-dates.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { ApprovalStatus, Meeting } from '#schemas/record.ts';
 import type { Claim } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';

@@ -1,14 +1,14 @@
 // The head's lines, fields, sentences and decision labels → the names of the body that met and of its organisation, as printed.
 
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { latestMeetingHead } from '../../parse/history/heads.ts';
-import { type HeadZone, type ZoneLine, zoneLinesOf } from '../../parse/meeting/head-zone.ts';
-import { type NameReading, namesInChunk } from '../../parse/meeting/name-readings.ts';
-import { nameChunksOf } from '../../parse/meeting/name-tokens.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { latestMeetingHead } from '#extractors/parse/history/heads.ts';
+import { type HeadZone, type ZoneLine, zoneLinesOf } from '#extractors/parse/meeting/head-zone.ts';
+import { type NameReading, namesInChunk } from '#extractors/parse/meeting/name-readings.ts';
+import { nameChunksOf } from '#extractors/parse/meeting/name-tokens.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Claim, together, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';

@@ -1,7 +1,7 @@
 // Finds the place of the meeting after a label: `Sted: Rådhuset, lokale 2`.
 
-import type { Segmented } from '../../outline/model.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
 import { type Verdict, verdictsOf } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { besidesMoments, placeClaim, withoutMoments } from './place-spans.ts';

@@ -4,18 +4,18 @@
 //   Tid: 16:15 - 17:10                             ← both
 //   Mødet hævet kl. 19.53                          ← the last such sentence is the end
 
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { HeadLabel } from '../../languages/word-lists/meeting-words.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { HeadZone } from '../../parse/meeting/head-zone.ts';
-import { headDatesIn } from '../../parse/meeting/printed-dates.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import type { CitedTime, ClockTime } from '../../parse/meeting/times.ts';
-import { clockTimesIn, inOneHalfOfDay } from '../../parse/meeting/times.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
-import { parseTime } from '../../text/times.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { HeadLabel } from '#extractors/languages/word-lists/meeting-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { HeadZone } from '#extractors/parse/meeting/head-zone.ts';
+import { headDatesIn } from '#extractors/parse/meeting/printed-dates.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import type { CitedTime, ClockTime } from '#extractors/parse/meeting/times.ts';
+import { clockTimesIn, inOneHalfOfDay } from '#extractors/parse/meeting/times.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { parseTime } from '#extractors/text/times.ts';
 import { type Claim, together, type Verdict } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';

@@ -1,12 +1,12 @@
 // Finds the fields of the meeting's header: who met, when and where.
 
-import type { FieldAnnotation, MeetingField } from '../../annotations/annotation.ts';
-import { meetingFields } from '../../annotations/annotation.ts';
-import type { Annotated, LocatedValue, RuleReading } from '../../assemble/draft.ts';
-import type { Segmented } from '../../outline/model.ts';
-import type { FactContext } from '../../parse/context.ts';
-import { isTextField } from '../../parse/meeting/field-values.ts';
-import { headZoneOf } from '../../parse/meeting/head-zone.ts';
+import type { FieldAnnotation, MeetingField } from '#extractors/annotations/annotation.ts';
+import { meetingFields } from '#extractors/annotations/annotation.ts';
+import type { Annotated, LocatedValue, RuleReading } from '#extractors/assemble/draft.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { FactContext } from '#extractors/parse/context.ts';
+import { isTextField } from '#extractors/parse/meeting/field-values.ts';
+import { headZoneOf } from '#extractors/parse/meeting/head-zone.ts';
 import { ruled } from '../ruled.ts';
 import type { Claim, Verdict } from './claims.ts';
 import { meetingOfExtract } from './extract-meeting.ts';

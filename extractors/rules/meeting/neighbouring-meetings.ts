@@ -3,14 +3,14 @@
 //   Next meeting: 4 June at 7 pm
 //   Referatet fra mødet den 3. marts blev godkendt
 
-import { type MeetingMatchers, meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { type HeadDate, headDatesIn } from '../../parse/meeting/printed-dates.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { isoDate, nextDayAfter } from '../../text/dates.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import { type Span, spanKey } from '../../text/span.ts';
+import { type MeetingMatchers, meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type HeadDate, headDatesIn } from '#extractors/parse/meeting/printed-dates.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import { isoDate, nextDayAfter } from '#extractors/text/dates.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { type WordKeys, wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import { type Span, spanKey } from '#extractors/text/span.ts';
 import type { Claim } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 

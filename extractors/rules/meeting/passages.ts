@@ -1,10 +1,10 @@
 // The segmented document → the sentences that may say when and where the meeting was held, opened and closed.
 
-import type { ItemSegment, Segmented } from '../../outline/model.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { type WordKeys, wordKeysWithin } from '../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import type { Span } from '../../text/span.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import { type WordKeys, wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export interface Passage {
   readonly span: Span;

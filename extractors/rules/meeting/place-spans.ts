@@ -1,13 +1,13 @@
 // Text that holds a place → the place alone: without dates, times, links and punctuation at its ends.
 
-import { meetingMatchers } from '../../languages/matchers/meeting.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { type HeadDate, headDatesIn } from '../../parse/meeting/printed-dates.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import type { ClockTime } from '../../parse/meeting/times.ts';
-import { clockTimesIn } from '../../parse/meeting/times.ts';
-import { findPhrases } from '../../text/phrases/matcher.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type HeadDate, headDatesIn } from '#extractors/parse/meeting/printed-dates.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import type { ClockTime } from '#extractors/parse/meeting/times.ts';
+import { clockTimesIn } from '#extractors/parse/meeting/times.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import type { Claim } from './claims.ts';
 
 /** The claim that a span is the place, unless it has no letters or is too long for one. */

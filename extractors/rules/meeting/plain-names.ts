@@ -2,12 +2,12 @@
 //
 //   Sitzung des Gemeinderates        Der Gemeinderat beschließt …            → Gemeinderat
 
-import type { Lexicon } from '../../languages/lexicon.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { meetingThresholds as t } from '../../parse/meeting/thresholds.ts';
-import { isWordAt } from '../../text/characters.ts';
-import type { Span } from '../../text/span.ts';
-import { sliceOf } from '../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
+import { isWordAt } from '#extractors/text/characters.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { Verdict } from './claims.ts';
 
 type Name = Verdict<string> | null;

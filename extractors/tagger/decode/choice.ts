@@ -1,11 +1,11 @@
 // Accepts or rejects the candidates of a role.
 
-import type { HeadingAnnotation, SourcedSpan } from '../../annotations/annotation.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import type { Region } from '../../annotations/regions.ts';
-import { byStart } from '../../annotations/spans.ts';
-import type { Annotated } from '../../assemble/draft.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import type { HeadingAnnotation, SourcedSpan } from '#extractors/annotations/annotation.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import type { Region } from '#extractors/annotations/regions.ts';
+import { byStart } from '#extractors/annotations/spans.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Role } from '../labels.ts';
 import type { Verdict } from '../verdicts.ts';
 import type { Candidate } from './candidates.ts';

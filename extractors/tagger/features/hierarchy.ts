@@ -5,12 +5,13 @@
 //   _Tenders_            lies under a label, so it is none
 //   Three were received.
 //   **Decision**
-import type { SectionRole } from '../../../schemas/record.ts';
-import { type Block, firstLine } from '../../layout/model.ts';
-import { compareProminence } from '../../outline/headings/prominence.ts';
-import type { PreparedText } from '../../outline/prepared-text.ts';
-import { sectionLabel } from '../../outline/sections/labels.ts';
-import { memoised } from '../../text/memoised.ts';
+
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { compareProminence } from '#extractors/outline/headings/prominence.ts';
+import type { PreparedText } from '#extractors/outline/prepared-text.ts';
+import { sectionLabel } from '#extractors/outline/sections/labels.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import type { SectionRole } from '#schemas/record.ts';
 import { listEntries } from './lists.ts';
 
 export interface Branch {

@@ -1,7 +1,7 @@
 // Describes each paragraph by its style, its place, and the paragraphs that resemble it.
-import { firstLine, type Layout, lastLine, right } from '../../layout/model.ts';
-import type { PreparedText } from '../../outline/prepared-text.ts';
-import { letterRuns } from '../../text/characters.ts';
+import { firstLine, type Layout, lastLine, right } from '#extractors/layout/model.ts';
+import type { PreparedText } from '#extractors/outline/prepared-text.ts';
+import { letterRuns } from '#extractors/text/characters.ts';
 import type { Paragraph } from '../tokens.ts';
 import { type Branch, hierarchyOf } from './hierarchy.ts';
 import { extentOf, type ListEntry, listEntries, parentsOf } from './lists.ts';

@@ -4,10 +4,10 @@
 //   1) to repair     list B
 //   2) to pay        list B
 //   4. Accounts      list A
-import { type Block, firstLine } from '../../layout/model.ts';
-import { type NumberMark, numberMark } from '../../layout/number-marks.ts';
-import type { PreparedText } from '../../outline/prepared-text.ts';
-import type { Span } from '../../text/span.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { type NumberMark, numberMark } from '#extractors/layout/number-marks.ts';
+import type { PreparedText } from '#extractors/outline/prepared-text.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** The span is the paragraph. */
 export interface ListEntry extends Span {

@@ -2,8 +2,8 @@
 //
 //   Ek quoted £800 and Lund £950. Resolved to pay Ek for the repair of the roof £800.
 //              ^^^ printed again later        ^^^ the nearest word for money     ^^^ printed earlier
-import { spansIn } from '../../annotations/spans.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Marked, moneyGroup } from './word-lists.ts';
 
 /** Two or more digits, with the separators of thousands and cents. */

@@ -1,9 +1,9 @@
 // Finds the phrases of the language's word lists. The names of the lists are the same in all languages.
-import type { Language } from '../../languages/language.ts';
-import { perLexicon } from '../../languages/lexicon.ts';
-import type { PreparedText } from '../../outline/prepared-text.ts';
-import { findPhrases, phraseMatcher } from '../../text/phrases/matcher.ts';
-import type { Span } from '../../text/span.ts';
+import type { Language } from '#extractors/languages/language.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { PreparedText } from '#extractors/outline/prepared-text.ts';
+import { findPhrases, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 type Row = readonly [string, readonly string[]];
 

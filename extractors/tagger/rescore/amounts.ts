@@ -5,11 +5,11 @@
 //   Ek £800
 //   Lund £950
 //   Resolved to accept the quote from Ek.      <- its decision
-import { indexAfter, overlap, spansIn, withinLine } from '../../annotations/spans.ts';
-import type { Features } from '../../confidence/features.ts';
-import { runsOf } from '../../text/runs.ts';
-import { sentencesIn } from '../../text/sentences.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+import { indexAfter, overlap, spansIn, withinLine } from '#extractors/annotations/spans.ts';
+import type { Features } from '#extractors/confidence/features.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import { isAccepted } from '../decode/choice.ts';
 import { listMatches, type Marked, moneyGroup, priceLists } from '../features/word-lists.ts';

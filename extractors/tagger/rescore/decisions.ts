@@ -1,10 +1,10 @@
 // Describes each candidate decision by its rivals under the same heading.
 
-import { indexAfter, spansIn } from '../../annotations/spans.ts';
-import type { Features } from '../../confidence/features.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { hasPhrase, type PhraseMatcher } from '../../text/phrases/matcher.ts';
-import { sliceOf } from '../../text/span.ts';
+import { indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import type { Features } from '#extractors/confidence/features.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import { accepted } from '../decode/choice.ts';
 import { mean, none, ownFeatures, type Surroundings } from './surroundings.ts';

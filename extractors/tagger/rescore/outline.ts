@@ -1,9 +1,9 @@
 // Describes each candidate heading by the outline that it would be part of: its list, its style and its neighbours.
-import { indexAfter, spansIn } from '../../annotations/spans.ts';
-import type { Features } from '../../confidence/features.ts';
-import { firstLine } from '../../layout/model.ts';
-import type { Segmented } from '../../outline/model.ts';
-import { type Span, trimmed } from '../../text/span.ts';
+import { indexAfter, spansIn } from '#extractors/annotations/spans.ts';
+import type { Features } from '#extractors/confidence/features.ts';
+import { firstLine } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import { hierarchyOf } from '../features/hierarchy.ts';
 import { extentOf, type ListEntry, listEntries, parentsOf } from '../features/lists.ts';

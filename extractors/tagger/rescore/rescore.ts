@@ -1,5 +1,5 @@
 // Corrects the probabilities of candidates by the document as a whole: the outline, the decisions under it, and their sums.
-import { type Features, logOdds } from '../../confidence/features.ts';
+import { type Features, logOdds } from '#extractors/confidence/features.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import type { Tagging } from '../decode/choice.ts';
 import { attributes } from '../labels.ts';

@@ -1,8 +1,8 @@
 // Features of any candidate: what the network and the rules say of it, and which other candidates lie at or near it.
-import { indexAfter, overlap, spansIn } from '../../annotations/spans.ts';
-import { eraOf } from '../../assemble/era.ts';
-import type { Features } from '../../confidence/features.ts';
-import type { Span } from '../../text/span.ts';
+import { indexAfter, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { eraOf } from '#extractors/assemble/era.ts';
+import type { Features } from '#extractors/confidence/features.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Candidate } from '../decode/candidates.ts';
 import type { Tagging } from '../decode/choice.ts';
 import type { Role } from '../labels.ts';

@@ -1,6 +1,6 @@
 // Evaluates the gradient-boosted trees that correct the probability of a candidate. `npm run train` fits them.
-import { type Features, logOdds } from '../../confidence/features.ts';
-import { memoised } from '../../text/memoised.ts';
+import { type Features, logOdds } from '#extractors/confidence/features.ts';
+import { memoised } from '#extractors/text/memoised.ts';
 
 /** A leaf is its value. A split is a feature's index, a threshold, and the branches for values up to it and above it. */
 export type Tree = number | readonly [number, number, Tree, Tree];

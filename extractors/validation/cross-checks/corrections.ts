@@ -1,8 +1,9 @@
 // Corrects the facts of the automatic sources where they contradict each other, and only one reading is possible.
-import type { Vote } from '../../../schemas/record.ts';
-import type { Annotation, FactAnnotation, VoteAnnotation } from '../../annotations/annotation.ts';
-import { assemble } from '../../assemble/assemble.ts';
-import type { Annotated, Draft } from '../../assemble/draft.ts';
+
+import type { Annotation, FactAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import type { Vote } from '#schemas/record.ts';
 import { namesFillCount, speakerIsNoVoter } from './rolls.ts';
 import { unlistedVoters, votingAbsentees, votingVisitors } from './voters.ts';
 

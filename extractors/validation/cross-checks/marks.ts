@@ -1,9 +1,10 @@
 // Marks the decisions and votes that an open contradiction is about, in the fields that every view shows.
-import type { IssueCode } from '../../../schemas/codes.ts';
-import { isConfirmed, mainFields } from '../../../schemas/confirmation.ts';
-import { markNotes } from '../../../schemas/contradictory-votes.ts';
-import type { MinutesRecord, Vote } from '../../../schemas/record.ts';
-import { personFinder } from '../../parse/people/person-finder.ts';
+
+import { personFinder } from '#extractors/parse/people/person-finder.ts';
+import type { IssueCode } from '#schemas/codes.ts';
+import { isConfirmed, mainFields } from '#schemas/confirmation.ts';
+import { markNotes } from '#schemas/contradictory-votes.ts';
+import type { MinutesRecord, Vote } from '#schemas/record.ts';
 import { isAway } from './voters.ts';
 
 const notes: Readonly<Partial<Record<IssueCode, string>>> = {

@@ -1,14 +1,14 @@
 // Reports decisions whose outcome or wording contradicts their vote.
 
-import type { Issue } from '../../../schemas/codes.ts';
-import type { Decision, Item, Outcome, Vote } from '../../../schemas/record.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import type { Lexicon } from '../../languages/lexicon.ts';
-import { decisionMatchers } from '../../parse/decisions/matchers.ts';
-import { rulingIn } from '../../parse/decisions/rulings.ts';
-import { lacksSubject } from '../../parse/decisions/subjectless.ts';
-import { fold } from '../../text/folding.ts';
-import { firstPhrase } from '../../text/phrases/matcher.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { rulingIn } from '#extractors/parse/decisions/rulings.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { firstPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Issue } from '#schemas/codes.ts';
+import type { Decision, Item, Outcome, Vote } from '#schemas/record.ts';
 
 export function outcomeIssues(items: readonly Item[], lexicon: Lexicon): Issue[] {
   return items.flatMap((item) =>

@@ -1,15 +1,16 @@
 // Checks each vote against its own ballots and against the attendance.
-import type { Issue } from '../../../schemas/codes.ts';
-import { isConfirmed } from '../../../schemas/confirmation.ts';
-import { repeatedBallots } from '../../../schemas/contradictory-votes.ts';
-import type { Attendance, Item, Vote } from '../../../schemas/record.ts';
-import { firstOffset, itemSpan } from '../../annotations/spans.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import { hasVoted, isVisitor } from '../../assemble/presence.ts';
-import { personFinder } from '../../parse/people/person-finder.ts';
-import { presidingIn } from '../../parse/people/presiding.ts';
-import { unlistedVotersIn } from '../../parse/votes/unlisted-voters.ts';
+
+import { firstOffset, itemSpan } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { hasVoted, isVisitor } from '#extractors/assemble/presence.ts';
+import { personFinder } from '#extractors/parse/people/person-finder.ts';
+import { presidingIn } from '#extractors/parse/people/presiding.ts';
+import { unlistedVotersIn } from '#extractors/parse/votes/unlisted-voters.ts';
+import type { Issue } from '#schemas/codes.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import { repeatedBallots } from '#schemas/contradictory-votes.ts';
+import type { Attendance, Item, Vote } from '#schemas/record.ts';
 import { describeUnmatched, unmatchedVoters } from '../unmatched-voters.ts';
 import { isAway, mayVote, mentionsProxies, minListed, votesCast } from './voters.ts';
 

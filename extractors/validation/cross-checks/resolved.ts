@@ -1,8 +1,9 @@
 // Warns where no reading of a fact agreed with the rest of the document.
-import type { Issue } from '../../../schemas/codes.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { issueOf } from '../../assemble/issues.ts';
-import { evidenceOf } from '../../layout/evidence.ts';
+
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { issueOf } from '#extractors/assemble/issues.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { Issue } from '#schemas/codes.ts';
 
 /** Leaves out what `reported` already says of the same fact. */
 export function contradictionIssues(facts: MinutesFacts, reported: readonly Issue[]): Issue[] {

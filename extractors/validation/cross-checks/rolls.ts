@@ -1,18 +1,19 @@
 // Makes the named voters of a vote agree with its figures, where only one reading does.
 //
 //   Carried 5-2 with ~Ann Holm~ - Ward 1 and ~Bo Ek~ - Ward 3 voting no.
-import type { Ballot, Vote } from '../../../schemas/record.ts';
-import { countedOptions, type NamedVote, type VoteAnnotation } from '../../annotations/annotation.ts';
-import { byStart, hull, united } from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import { hasBothSides, type VoteCounts } from '../../parse/votes/counts.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { isTitle } from '../../parse/votes/names.ts';
-import { reconciled } from '../../parse/votes/votes.ts';
-import { fold } from '../../text/folding.ts';
-import { nameParticles } from '../../text/international.ts';
-import { findPhrases, hasPhrase } from '../../text/phrases/matcher.ts';
-import { overlaps, placedIn, type Span, sliceOf } from '../../text/span.ts';
+
+import { countedOptions, type NamedVote, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { byStart, hull, united } from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { hasBothSides, type VoteCounts } from '#extractors/parse/votes/counts.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { isTitle } from '#extractors/parse/votes/names.ts';
+import { reconciled } from '#extractors/parse/votes/votes.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { nameParticles } from '#extractors/text/international.ts';
+import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, placedIn, type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Ballot, Vote } from '#schemas/record.ts';
 import { mayVote, votesCast } from './voters.ts';
 
 /** "3-2", "3-2-0": no date, and no part of a longer number. */

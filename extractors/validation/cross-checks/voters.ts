@@ -1,19 +1,20 @@
 // Says who can have voted, and completes the attendance with those who did.
-import type { Attendance, Ballot, Vote } from '../../../schemas/record.ts';
-import type { AttendeeAnnotation } from '../../annotations/annotation.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { firstOffset, hull, withinLine } from '../../annotations/spans.ts';
-import type { Draft } from '../../assemble/draft.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { hasVoted, isVisitor } from '../../assemble/presence.ts';
-import { labelOf } from '../../languages/attendance/labels.ts';
-import { personAtEnd } from '../../parse/people/name-ends.ts';
-import { voteMatchers } from '../../parse/votes/matchers.ts';
-import { followsTitle } from '../../parse/votes/names.ts';
-import { memoised } from '../../text/memoised.ts';
-import { hasPhrase } from '../../text/phrases/matcher.ts';
-import { withinOneEdit } from '../../text/similarity.ts';
-import { type Span, sliceOf } from '../../text/span.ts';
+
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { firstOffset, hull, withinLine } from '#extractors/annotations/spans.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { hasVoted, isVisitor } from '#extractors/assemble/presence.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { personAtEnd } from '#extractors/parse/people/name-ends.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { followsTitle } from '#extractors/parse/votes/names.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { withinOneEdit } from '#extractors/text/similarity.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Attendance, Ballot, Vote } from '#schemas/record.ts';
 
 /** Fewer people, such as a chair and a clerk, are no attendance list. */
 export const minListed = 3;

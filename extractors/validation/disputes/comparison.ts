@@ -1,16 +1,16 @@
 // Compares a model's facts with those that were found without it.
 
-import { type Dispute, disputedValues } from '../../../schemas/dispute.ts';
-import type { FactRole, FactValues } from '../../../schemas/edits/correction.ts';
-import type { AttendanceStatus, MinutesRecord } from '../../../schemas/record.ts';
-import { bigramDice } from '../../annotations/anchor.ts';
-import { countedOptions } from '../../annotations/annotation.ts';
-import { textKey } from '../../annotations/quotes.ts';
-import { firstOffset, overlapIndex, sharedLength } from '../../annotations/spans.ts';
-import type { Compared } from '../../assemble/facts.ts';
-import { type RecordFact, recordFacts } from '../../assemble/record-facts.ts';
-import { lowConfidence } from '../../confidence/low-confidence.ts';
-import { sliceOf } from '../../text/span.ts';
+import { bigramDice } from '#extractors/annotations/anchor.ts';
+import { countedOptions } from '#extractors/annotations/annotation.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { firstOffset, overlapIndex, sharedLength } from '#extractors/annotations/spans.ts';
+import type { Compared } from '#extractors/assemble/facts.ts';
+import { type RecordFact, recordFacts } from '#extractors/assemble/record-facts.ts';
+import { lowConfidence } from '#extractors/confidence/low-confidence.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import { type Dispute, disputedValues } from '#schemas/dispute.ts';
+import type { FactRole, FactValues } from '#schemas/edits/correction.ts';
+import type { AttendanceStatus, MinutesRecord } from '#schemas/record.ts';
 
 /** The similarity from which two readers have the same text. */
 const sameText = 0.9;

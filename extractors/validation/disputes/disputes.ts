@@ -1,8 +1,9 @@
 // Relates the comparison of the two readers to the facts as they are after corrections.
-import type { Dispute } from '../../../schemas/dispute.ts';
-import { sharedLength } from '../../annotations/spans.ts';
-import type { Agreement } from '../../assemble/agreement.ts';
-import type { Compared, MinutesFacts } from '../../assemble/facts.ts';
+
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import type { Agreement } from '#extractors/assemble/agreement.ts';
+import type { Compared, MinutesFacts } from '#extractors/assemble/facts.ts';
+import type { Dispute } from '#schemas/dispute.ts';
 import { counterpartsIn, isFromModel, isOtherPerson, statedFacts } from './comparison.ts';
 
 /** `agreements` is for the facts of the model, by id. */

@@ -1,9 +1,10 @@
 // Marks the decisions that may be none, or may have another outcome. Their confidence is about their exact extent instead.
-import type { Decision, Item, MinutesRecord } from '../../../schemas/record.ts';
-import { type DecisionAnnotation, originalOf } from '../../annotations/annotation.ts';
-import { sharedLength } from '../../annotations/spans.ts';
-import type { MinutesFacts } from '../../assemble/facts.ts';
-import { probability } from '../../confidence/confidence.ts';
+
+import { type DecisionAnnotation, originalOf } from '#extractors/annotations/annotation.ts';
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { probability } from '#extractors/confidence/confidence.ts';
+import type { Decision, Item, MinutesRecord } from '#schemas/record.ts';
 import mark from './mark.json' with { type: 'json' };
 import { signalsOf } from './signals.ts';
 

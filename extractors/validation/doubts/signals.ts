@@ -1,9 +1,10 @@
 // Describes how well the evidence agrees that a passage is a decision with its outcome. A higher value speaks for it.
-import type { Decision, Item, Outcome } from '../../../schemas/record.ts';
-import { factSpan, sharedLength } from '../../annotations/spans.ts';
-import type { MinutesFacts, Reading } from '../../assemble/facts.ts';
-import { type Features, logOdds } from '../../confidence/features.ts';
-import { memoised } from '../../text/memoised.ts';
+
+import { factSpan, sharedLength } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts, Reading } from '#extractors/assemble/facts.ts';
+import { type Features, logOdds } from '#extractors/confidence/features.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import type { Decision, Item, Outcome } from '#schemas/record.ts';
 
 /** Items of one meeting that open a decision with the same word of outcome, from which it is the minutes' own formula. */
 const minFormulaItems = 3;

@@ -1,7 +1,7 @@
 // The request and the status of a build: a website or an export that the server writes.
 import * as z from 'zod';
-import { exportFormats } from '../../../exports/formats.ts';
-import { siteUrl } from '../../tasks/output/options.ts';
+import { exportFormats } from '#exports/formats.ts';
+import { siteUrl } from '#operations/tasks/output/options.ts';
 import { siteSettings } from './settings.ts';
 
 const exportRequest = z.strictObject({

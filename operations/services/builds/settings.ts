@@ -1,14 +1,14 @@
 // The options of the website as the review app gives them, and their copy in the store. None of them is a path.
 import * as z from 'zod';
-import { logoTypeOf, maxLogoKilobytes } from '../../../exports/site/logo.ts';
-import { siteLocales } from '../../../exports/site/options.ts';
-import { parseOwnerLinks } from '../../../exports/site/owner-links.ts';
-import { parseBaseUrl } from '../../../exports/site/sitemap.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { parseStored } from '../../../pipeline/store/objects/json.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { isReadOnly, orCorruption } from '../../../pipeline/system-errors.ts';
+import { logoTypeOf, maxLogoKilobytes } from '#exports/site/logo.ts';
+import { siteLocales } from '#exports/site/options.ts';
+import { parseOwnerLinks } from '#exports/site/owner-links.ts';
+import { parseBaseUrl } from '#exports/site/sitemap.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isReadOnly, orCorruption } from '#pipeline/system/system-errors.ts';
 
 const text = z.string().trim().min(1).max(2000);
 

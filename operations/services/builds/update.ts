@@ -1,8 +1,9 @@
 // Runs one update in the process that the server has started for it.
-import type { CallContext } from '../../../pipeline/processes/protocol.ts';
-import type { PlaceResult, UpdateStatus } from '../../../schemas/updates.ts';
-import { openArchive } from '../../archive/archive.ts';
-import type { InputOf } from '../../tasks/registry.ts';
+
+import { openArchive } from '#operations/archive/archive.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
+import type { PlaceResult, UpdateStatus } from '#schemas/updates.ts';
 
 interface Order {
   readonly address: string;

@@ -1,14 +1,14 @@
 // Tells what a run of the model has changed, by comparing the records of each file before and after it.
 import { crc32 } from 'node:zlib';
-import { recordFacts } from '../../../extractors/assemble/record-facts.ts';
-import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
-import { isWithheld } from '../../../pipeline/public/view.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { documentState, meetingsOf, readRecord } from '../../../pipeline/store/records/repository.ts';
-import { baseVersion } from '../../../pipeline/store/records/versions.ts';
-import { orCorruption } from '../../../pipeline/system-errors.ts';
-import type { Rebuilder } from '../../../pipeline/workers/rebuild.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { recordFacts } from '#extractors/assemble/record-facts.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import { isWithheld } from '#pipeline/public/view.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, meetingsOf, readRecord } from '#pipeline/store/records/repository.ts';
+import { baseVersion } from '#pipeline/store/records/versions.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { factGroup, type RunChanges } from './schemas.ts';
 
 const maxListed = 20;

@@ -1,17 +1,17 @@
 // What a server offers of its language model: its set-up, its runs, and single documents.
 
-import { Budget, costOf } from '../../../assist/endpoint/budget.ts';
-import { openClient } from '../../../assist/endpoint/client.ts';
-import { cloudHostOf } from '../../../assist/endpoint/providers.ts';
-import type { FailedReply } from '../../../assist/endpoint/reply.ts';
-import { openSender, sendTest } from '../../../assist/endpoint/sender.ts';
-import type { ModelSettings } from '../../../assist/endpoint/settings.ts';
-import type { Assisted, Send } from '../../../assist/reading/assist.ts';
-import { assistDocument, revertDocument } from '../../../assist/reading/assist.ts';
-import { countJobs, usageOf } from '../../../assist/runs/jobs.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { ModelChoice } from '../../../schemas/assist/model-choice.ts';
-import type { SharedModel } from '../../tasks/citations/ask.ts';
+import { Budget, costOf } from '#assist/endpoint/budget.ts';
+import { openClient } from '#assist/endpoint/client.ts';
+import { cloudHostOf } from '#assist/endpoint/providers.ts';
+import type { FailedReply } from '#assist/endpoint/reply.ts';
+import { openSender, sendTest } from '#assist/endpoint/sender.ts';
+import type { ModelSettings } from '#assist/endpoint/settings.ts';
+import type { Assisted, Send } from '#assist/reading/assist.ts';
+import { assistDocument, revertDocument } from '#assist/reading/assist.ts';
+import { countJobs, usageOf } from '#assist/runs/jobs.ts';
+import type { SharedModel } from '#operations/tasks/citations/ask.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { ModelChoice } from '#schemas/assist/model-choice.ts';
 import type { Log, ServiceContext } from '../resources.ts';
 import { readRemembered, remember } from './remembered.ts';
 import { ModelRuns } from './runs.ts';

@@ -1,5 +1,5 @@
 // Names the cause of a failed request to a model, so that the app can say it in a plain sentence of its language.
-import { type FailedReply, refusesKey } from '../../../assist/endpoint/reply.ts';
+import { type FailedReply, refusesKey } from '#assist/endpoint/reply.ts';
 import type { FailureCause } from './schemas.ts';
 
 export function causeOf(reply: FailedReply): FailureCause {

@@ -1,10 +1,10 @@
 // Keeps the status of a run up to date while one of its steps works.
-import { costOf } from '../../../assist/endpoint/budget.ts';
-import { isEndpointFailure } from '../../../assist/endpoint/reply.ts';
-import type { Silence } from '../../../assist/endpoint/silence.ts';
-import type { AssistReport } from '../../../assist/runs/report.ts';
-import type { Activity, Reading } from '../../../assist/runs/run.ts';
-import type { Price } from '../../../schemas/assist/model-choice.ts';
+import { costOf } from '#assist/endpoint/budget.ts';
+import { isEndpointFailure } from '#assist/endpoint/reply.ts';
+import type { Silence } from '#assist/endpoint/silence.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
+import type { Activity, Reading } from '#assist/runs/run.ts';
+import type { Price } from '#schemas/assist/model-choice.ts';
 import { causeOf } from './failures.ts';
 import type { RunStatus } from './schemas.ts';
 

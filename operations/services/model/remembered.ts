@@ -1,9 +1,9 @@
 // Keeps the last model and run options of the local app in the store. They only fill in its forms, and hold no key.
 
-import { parseStored } from '../../../pipeline/store/objects/json.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { isReadOnly, orCorruption } from '../../../pipeline/system-errors.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { isReadOnly, orCorruption } from '#pipeline/system/system-errors.ts';
 import { type Remembered, remembered } from './schemas.ts';
 
 /** Damaged settings count as none, so that they can be entered again. */

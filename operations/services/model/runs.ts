@@ -1,8 +1,8 @@
 // The latest run of the language model over many documents, and the runs for single documents.
 
-import { shownBodyName } from '../../../catalogue/tables/meeting-bodies.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { NotFound } from '../../tasks/not-found.ts';
+import { shownBodyName } from '#catalogue/tables/meeting-bodies.ts';
+import { NotFound } from '#operations/tasks/not-found.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { readRemembered, remember } from './remembered.ts';
 import { ModelRun } from './run.ts';
 import type { RunDocuments, RunRequest, RunStatus } from './schemas.ts';

@@ -1,10 +1,10 @@
 // The requests and responses of the language model's routes.
 
 import * as z from 'zod';
-import { documentsQuery } from '../../../catalogue/browse/documents.ts';
-import { scopeQuery } from '../../../catalogue/browse/spending-schema.ts';
-import { assistStatus } from '../../../schemas/assist/model.ts';
-import { modelChoice } from '../../../schemas/assist/model-choice.ts';
+import { documentsQuery } from '#catalogue/browse/documents.ts';
+import { scopeQuery } from '#catalogue/browse/spending-schema.ts';
+import { assistStatus } from '#schemas/assist/model.ts';
+import { modelChoice } from '#schemas/assist/model-choice.ts';
 
 export const runRequest = z.strictObject({
   ...modelChoice.shape,

@@ -1,13 +1,13 @@
 // The server's language model: its endpoint, its budget, and the uploads that go to it.
 
 import PQueue from 'p-queue';
-import { Budget } from '../../../assist/endpoint/budget.ts';
-import { type ModelClient, openClient } from '../../../assist/endpoint/client.ts';
-import { openCoordination } from '../../../assist/endpoint/coordination.ts';
-import type { ModelSettings } from '../../../assist/endpoint/settings.ts';
-import { silenceText } from '../../../assist/endpoint/silence.ts';
-import type { Assisted } from '../../../assist/reading/assist.ts';
-import { runJobs } from '../../../assist/runs/job-runner.ts';
+import { Budget } from '#assist/endpoint/budget.ts';
+import { type ModelClient, openClient } from '#assist/endpoint/client.ts';
+import { openCoordination } from '#assist/endpoint/coordination.ts';
+import type { ModelSettings } from '#assist/endpoint/settings.ts';
+import { silenceText } from '#assist/endpoint/silence.ts';
+import type { Assisted } from '#assist/reading/assist.ts';
+import { runJobs } from '#assist/runs/job-runner.ts';
 import {
   addJob,
   isFrom,
@@ -17,9 +17,9 @@ import {
   newGroup,
   noteUsage,
   removeJob,
-} from '../../../assist/runs/jobs.ts';
-import type { Reading } from '../../../assist/runs/run.ts';
-import { NotFound } from '../../tasks/not-found.ts';
+} from '#assist/runs/jobs.ts';
+import type { Reading } from '#assist/runs/run.ts';
+import { NotFound } from '#operations/tasks/not-found.ts';
 import type { Log, ServiceContext } from '../resources.ts';
 import { openLearnerProcess } from '../teaching/learner-process.ts';
 

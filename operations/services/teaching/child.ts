@@ -1,11 +1,11 @@
 // Entry point of the learner process.
 
-import { type ModelTeaching, openModelTeaching } from '../../../learning/store/from-model.ts';
-import { type LearningRequest, openLearner } from '../../../learning/store/learner.ts';
-import { serve } from '../../../pipeline/processes/child.ts';
-import type { CallContext } from '../../../pipeline/processes/protocol.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import type { Progress } from '../../../schemas/learning/teaching.ts';
+import { type ModelTeaching, openModelTeaching } from '#learning/store/from-model.ts';
+import { type LearningRequest, openLearner } from '#learning/store/learner.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { serve } from '#pipeline/system/processes/child.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
+import type { Progress } from '#schemas/learning/teaching.ts';
 
 const store = await openStore(process.argv[2] ?? '', { create: false });
 const learner = openLearner(store);

@@ -1,13 +1,13 @@
 // The server's jobs that learn, apply or roll back a profile. They are held in memory; profiles and records are stored.
 
 import { randomUUID } from 'node:crypto';
-import type { Learner, LearningRequest, OnProgress, Proposal } from '../../../learning/store/learner.ts';
-import { rebuildAll } from '../../../learning/store/rebuild.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { faultOf } from '../../../pipeline/faults.ts';
-import { findProfile, replaceProfile, rollBackProfile } from '../../../pipeline/profiles/repository.ts';
-import type { LearningJob, ReviewQueue } from '../../../schemas/learning/teaching.ts';
-import { NotFound } from '../../tasks/not-found.ts';
+import type { Learner, LearningRequest, OnProgress, Proposal } from '#learning/store/learner.ts';
+import { rebuildAll } from '#learning/store/rebuild.ts';
+import { NotFound } from '#operations/tasks/not-found.ts';
+import { findProfile, replaceProfile, rollBackProfile } from '#pipeline/stages/profiles/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
+import type { LearningJob, ReviewQueue } from '#schemas/learning/teaching.ts';
 import type { ServiceContext } from '../resources.ts';
 import { openLearnerProcess } from './learner-process.ts';
 import { queueReader } from './queue.ts';

@@ -2,12 +2,12 @@
 
 import { randomUUID } from 'node:crypto';
 import PQueue from 'p-queue';
-import type { Reading } from '../../../assist/runs/run.ts';
-import type { Learner } from '../../../learning/store/learner.ts';
-import { compilerFlags } from '../../../pipeline/config/compiler-flags.ts';
-import { programPath } from '../../../pipeline/config/installation.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { type Child, forkChild } from '../../../pipeline/processes/parent.ts';
+import type { Reading } from '#assist/runs/run.ts';
+import type { Learner } from '#learning/store/learner.ts';
+import { compilerFlags } from '#pipeline/system/config/compiler-flags.ts';
+import { programPath } from '#pipeline/system/config/installation.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type Child, forkChild } from '#pipeline/system/processes/parent.ts';
 import type { LearnerMethods } from './child.ts';
 
 /** The process gets one call at a time. It starts with the first, again after a crash, and ends when `closing` aborts. */

@@ -1,7 +1,7 @@
 // Serves the review queue without keeping a request waiting while a large archive is indexed.
 import { setTimeout } from 'node:timers/promises';
-import type { Learner } from '../../../learning/store/learner.ts';
-import type { Progress, ReviewQueue } from '../../../schemas/learning/teaching.ts';
+import type { Learner } from '#learning/store/learner.ts';
+import type { Progress, ReviewQueue } from '#schemas/learning/teaching.ts';
 
 type Queue = Omit<ReviewQueue, 'job'>;
 

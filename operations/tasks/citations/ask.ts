@@ -1,20 +1,20 @@
 // Answers a question with a language model, which reads the archive through the tools. Every citation is checked.
-import { converse, type Source } from '../../../assist/asking/conversation.ts';
-import { Budget } from '../../../assist/endpoint/budget.ts';
-import { openClient } from '../../../assist/endpoint/client.ts';
-import { type Route, sendExcerpts } from '../../../assist/endpoint/sender.ts';
-import { choiceOf, requireModel } from '../../../assist/endpoint/settings.ts';
-import { missingIn } from '../../../catalogue/check-up/missing/list.ts';
-import { placeIn } from '../../../catalogue/citations/quotes.ts';
-import { limits } from '../../../catalogue/limits.ts';
-import { nothingChecked } from '../../../catalogue/protection/boundary.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { orCorruption } from '../../../pipeline/system-errors.ts';
-import { type AnswerProgress, type CitedAnswer, type QuoteCitation, question } from '../../../schemas/assist/answer.ts';
-import type { Price } from '../../../schemas/assist/model-choice.ts';
-import type { TaskContext } from '../../archive/context.ts';
-import { modelOptions } from '../../runs/options.ts';
-import { canonicalText } from '../documents/text.ts';
+import { converse, type Source } from '#assist/asking/conversation.ts';
+import { Budget } from '#assist/endpoint/budget.ts';
+import { openClient } from '#assist/endpoint/client.ts';
+import { type Route, sendExcerpts } from '#assist/endpoint/sender.ts';
+import { choiceOf, requireModel } from '#assist/endpoint/settings.ts';
+import { missingIn } from '#catalogue/check-up/missing/list.ts';
+import { placeIn } from '#catalogue/citations/quotes.ts';
+import { limits } from '#catalogue/limits.ts';
+import { nothingChecked } from '#catalogue/protection/boundary.ts';
+import type { TaskContext } from '#operations/archive/context.ts';
+import { modelOptions } from '#operations/runs/options.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { type AnswerProgress, type CitedAnswer, type QuoteCitation, question } from '#schemas/assist/answer.ts';
+import type { Price } from '#schemas/assist/model-choice.ts';
+import { canonicalText } from '../documents/stored.ts';
 import { type Call, defineTask } from '../task.ts';
 import { guidance, toolName, tools } from './tools.ts';
 
@@ -66,7 +66,7 @@ export const ask = defineTask({
 
 /** The catalogue knows only between which pages some text outside the items is. The stored pages know where. */
 async function settlePage(context: TaskContext, citation: QuoteCitation, signal: AbortSignal): Promise<void> {
-  const { textLayer } = await import('../documents/text-layer.ts');
+  const { textLayer } = await import('../documents/pages.ts');
   const layer = await orCorruption(textLayer.run(context, { id: citation.document }, { signal }));
   const at = citation.span?.start ?? -1;
   const pages = layer instanceof Error ? [] : (layer?.index.pages ?? []);

@@ -1,17 +1,19 @@
 // Defines the tools of `ask` and of MCP. Their descriptions are all that a model knows of the archive.
 import * as z from 'zod';
-import { typedText } from '../../../catalogue/browse/parameters.ts';
-import { spendingOptions } from '../../../catalogue/browse/spending-schema.ts';
-import { withFullIds } from '../../../catalogue/citations/ids.ts';
-import { Page, type Paging } from '../../../catalogue/citations/page.ts';
-import { type Reader, toolReply } from '../../../catalogue/citations/replies.ts';
-import { decisionsQuery } from '../../../catalogue/decisions/options.ts';
-import { portable } from '../../../catalogue/portable.ts';
-import { searchOptions } from '../../../catalogue/search/options.ts';
-import type { TaskContext } from '../../archive/context.ts';
-import { spending } from '../reading/spending.ts';
-import { sql } from '../search/sql.ts';
-import { parseInput } from '../task.ts';
+import { typedText } from '#catalogue/browse/parameters.ts';
+import { spendingOptions } from '#catalogue/browse/spending-schema.ts';
+import { withFullIds } from '#catalogue/citations/ids.ts';
+import { Page, type Paging } from '#catalogue/citations/page.ts';
+import { type Reader, toolReply } from '#catalogue/citations/replies.ts';
+import { decisionsQuery } from '#catalogue/decisions/options.ts';
+import { limits } from '#catalogue/limits.ts';
+import { portable } from '#catalogue/portable.ts';
+import { searchOptions } from '#catalogue/search/options.ts';
+import type { TaskContext } from '#operations/archive/context.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { spending } from '../reading.ts';
+import { sql } from '../sql.ts';
+import { defineTask, parseInput, publicFlag } from '../task.ts';
 
 export interface ToolCall {
   readonly context: TaskContext;
@@ -44,7 +46,7 @@ const cursor = z
       'A very large result comes as consecutive fragments of its JSON.',
   );
 
-function tool<Shape extends z.ZodRawShape>(
+function defineTool<Shape extends z.ZodRawShape>(
   description: string,
   shape: Shape,
   run: Reader | ((input: z.infer<z.ZodObject<Shape>>, page: Page, call: ToolCall) => Promise<unknown>),
@@ -71,34 +73,34 @@ const scope = searchOptions.pick({ body: true, organization: true, from: true, t
 const { organization } = scope;
 
 export const tools = {
-  snippets: tool(
+  snippets: defineTool(
     `Start here. Searches all the text, and gives the words around the matches of each item, with their pages. total counts
     the items with all the words. If those are few, the nearest follow, with the words that they lack in missing.
     With page_end, the text is somewhere from page to page_end.`,
     { query: text.describe(keywords), ...scope },
     'snippets',
   ),
-  search: tool(
+  search: defineTool(
     `The same search, but gives each item's decisions with outcome, operative (the proposal that the outcome applies to),
     the deciding vote with the opponents in against, dissent and amounts. votes are its other votes, such as on amendments.
     Only an amount with counted is adopted expenditure.`,
     { query: typedText.default('').describe(`${keywords} Omit it to list items by date.`), ...searchOptions.shape },
     'search',
   ),
-  recurring: tool(
+  recurring: defineTool(
     `Reads one recurring item, such as "Claims" or "Public comment", in every meeting, oldest first: the whole text of each
     item that has these words in its title, and of its sub-items. With words, only the items that have those, and the text around them.`,
     { title: text.describe(keywords), words: text.optional().describe('to shorten long items'), ...scope },
     'recurring',
   ),
-  decisions: tool(
+  decisions: defineTool(
     `Lists or counts decisions; no filter is required. The first result has the total, and the counts of countBy. Count with
     kind business, which leaves out adjourning, earlier minutes and amendments. Not all sums are expenditure. query looks
     only in the decision and its item's title. If hasTopics is 0, use words instead of topic.`,
     decisionsQuery.omit({ cursor: true, limit: true, facets: true }).shape,
     'decisions',
   ),
-  spending: tool(
+  spending: defineTool(
     `What each body decided to pay or grant, by year and currency; with countBy, by payee or topic, largest first. These are
     not accounts. Lead with and rank by confirmedTotal. The rest of total is unchecked and may be wrong, so give it separately.
     Say how much is in unknownTotal, which is not counted. list left-out gives the sums that are in no figure, largest first, with the reason.`,
@@ -111,7 +113,7 @@ export const tools = {
       page.add(leftOutSums ?? [...count, ...(topics ?? payees ?? years), ...(sums > 0 ? [{ sumsLeftOut: sums }] : [])]);
     },
   ),
-  meeting: tool(
+  meeting: defineTool(
     `One meeting: attendance, every item with its decisions, and the text outside the items. With text, the whole text instead.`,
     {
       id: text.describe("a file name, or the part of an item's id before the dot"),
@@ -120,12 +122,12 @@ export const tools = {
     },
     'meeting',
   ),
-  item: tool(
+  item: defineTool(
     'One agenda item: its facts, its whole text page by page, and the ids of its sub-items.',
     { id: text.describe('the item field of a result, such as 9f2c41d07be3.i3'), organization },
     'item',
   ),
-  case: tool(
+  case: defineTool(
     'One matter through all meetings and bodies, oldest first. Use it to see whether a decision was the final one.',
     {
       id: text.describe('the case field of an item, or a printed case number; a prefix gives the first 20 cases'),
@@ -133,18 +135,18 @@ export const tools = {
     },
     'case',
   ),
-  person: tool(
+  person: defineTool(
     `The participants with a name, with offices and attendance by year, and then their dissent, votes other than yes, and
     absences. With basis party, only the party's vote is printed. For other people use snippets.`,
     { name: text.describe('a full name, a surname, or the id of a person'), organization },
     'person',
   ),
-  tables: tool(
+  tables: defineTool(
     'Names all tables and views for sql, or explains the columns of one.',
     { name: text.optional().describe('a table or view') },
     'tables',
   ),
-  sql: tool(
+  sql: defineTool(
     `Runs one read-only SQLite SELECT, for counts, totals and lists. The first result names the columns. NULL is unknown.
     These views skip superseded drafts, and the first four also have date, body_name, meeting, item and title:
     decisions_with_meeting(kind, outcome, text, operative, measure), decision_amounts(value, currency, counted, payee, outcome, text),
@@ -163,3 +165,24 @@ export const tools = {
 } as const satisfies Record<string, Tool>;
 
 export const toolName = z.enum(Object.keys(tools) as (keyof typeof tools)[]);
+
+export const wrongFolderAdvice =
+  'An assistant starts minutebook in a folder of its own, so give --store the absolute path of the store.';
+
+const maxBytes = 24_000;
+
+/** Runs one tool for an outside assistant, and gives its reply as JSON. */
+export const tool = defineTask({
+  input: z.strictObject({
+    name: toolName,
+    input: z.unknown(),
+    public: publicFlag,
+    timeoutSeconds: z.number().positive().default(limits.querySeconds),
+  }),
+  async run(context, { name, input, public: isPublic, timeoutSeconds: timeout }, { signal }): Promise<string> {
+    // An assistant would conclude that nothing was ever decided.
+    if (!(await context.catalogue.read(isPublic, (db) => db.prepare('SELECT 1 FROM documents LIMIT 1').get())))
+      throw new MinutebookError('bad_args', `The store ${context.store.place} has no documents. ${wrongFolderAdvice}`);
+    return tools[name].run(input, { context, isPublic, timeout, paging: { maxBytes }, signal });
+  },
+});

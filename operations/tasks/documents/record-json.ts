@@ -1,9 +1,9 @@
 // Gives the current record of a document as JSON, or its public view. Null if there is none.
 
-import { readCurrentView } from '../../../pipeline/public/view.ts';
-import { documentState, readRecord } from '../../../pipeline/store/records/repository.ts';
+import { readCurrentView } from '#pipeline/public/view.ts';
+import { documentState, readRecord } from '#pipeline/store/records/repository.ts';
 import { defineTask, publicFlag } from '../task.ts';
-import { byId } from './ids.ts';
+import { byId } from './stored.ts';
 
 export const recordJson = defineTask({
   input: byId.extend({ public: publicFlag }),

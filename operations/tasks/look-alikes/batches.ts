@@ -1,25 +1,25 @@
 // Corrects look-alikes, with one ordinary correction for each meeting, and undoes them together.
 
 import { randomBytes } from 'node:crypto';
-import { readingOf } from '../../../catalogue/look-alikes/examples.ts';
-import { isNamedIn } from '../../../catalogue/look-alikes/offers.ts';
-import { resolveInMeeting } from '../../../extractors/annotations/clipping.ts';
-import { firstOffset, hull, sharedLength } from '../../../extractors/annotations/spans.ts';
-import { correctionLog } from '../../../extractors/annotators/corrections/log.ts';
-import { changedValues } from '../../../extractors/assemble/typed-values.ts';
-import { inputsIn } from '../../../pipeline/edits/plan.ts';
-import { recordFacts } from '../../../pipeline/edits/record-facts.ts';
-import { textOfItem } from '../../../pipeline/edits/targets.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { restrictionsOf } from '../../../pipeline/public/restrictions.ts';
-import { type Archive, laidOut, saveCorrection, upToDate } from '../../../pipeline/review/corrections/save.ts';
-import type { CorrectedMeeting } from '../../../pipeline/review/corrections/state.ts';
-import { dismiss } from '../../../pipeline/store/edits/dismissals.ts';
-import { isConfirmed } from '../../../schemas/confirmation.ts';
-import { undecidedDisputes } from '../../../schemas/dispute.ts';
-import type { CorrectionEntry, Edit } from '../../../schemas/edits/correction.ts';
-import type { BatchMark, BatchResult, LookAlike } from '../../../schemas/edits/look-alikes.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { readingOf } from '#catalogue/look-alikes/examples.ts';
+import { isNamedIn } from '#catalogue/look-alikes/offers.ts';
+import { resolveInMeeting } from '#extractors/annotations/clipping.ts';
+import { firstOffset, hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { changedValues } from '#extractors/assemble/typed-values.ts';
+import { type Archive, laidOut, saveCorrection, upToDate } from '#pipeline/jobs/review/corrections/save.ts';
+import type { CorrectedMeeting } from '#pipeline/jobs/review/corrections/state.ts';
+import { restrictionsOf } from '#pipeline/public/restrictions.ts';
+import { inputsIn } from '#pipeline/stages/edits/plan.ts';
+import { recordFacts } from '#pipeline/stages/edits/record-facts.ts';
+import { textOfItem } from '#pipeline/stages/edits/targets.ts';
+import { dismiss } from '#pipeline/store/edits/dismissals.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import { undecidedDisputes } from '#schemas/dispute.ts';
+import type { CorrectionEntry, Edit } from '#schemas/edits/correction.ts';
+import type { BatchMark, BatchResult, LookAlike } from '#schemas/edits/look-alikes.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export const newBatchId = (): string => randomBytes(4).toString('hex');
 

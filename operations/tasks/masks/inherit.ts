@@ -3,10 +3,10 @@
 
 import { Readable } from 'node:stream';
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { inputNumber } from '../../../pipeline/store/records/history.ts';
-import { allHistoryObjects } from '../../../pipeline/store/records/history-listing.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { inputNumber } from '#pipeline/store/records/history.ts';
+import { allHistoryObjects } from '#pipeline/store/records/history-listing.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { defineTask } from '../task.ts';
 
 export const inheritEarly = defineTask({
@@ -34,6 +34,6 @@ export const inheritEarly = defineTask({
 
 /** Closed attachments and redactions are no corrections. Only a catalogue that exists already is asked about them. */
 async function mayProtectFiles(store: Store): Promise<boolean> {
-  const { hasRelatedFiles } = await import('../../../catalogue/protection/related-files.ts');
+  const { hasRelatedFiles } = await import('#catalogue/protection/related-files.ts');
   return hasRelatedFiles(store);
 }

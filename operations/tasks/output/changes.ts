@@ -1,10 +1,10 @@
 // Reads the change feed: one page of it, or every change since a cursor.
 import * as z from 'zod';
-import type { Change, FailureChange } from '../../../exports/changes/entry.ts';
-import { type ChangeFeed, type ChangePage, eachChange, openChangeFeed } from '../../../exports/changes/feed.ts';
-import { publicChanges } from '../../../exports/changes/public-changes.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { Change, FailureChange } from '#exports/changes/entry.ts';
+import { type ChangeFeed, type ChangePage, eachChange, openChangeFeed } from '#exports/changes/feed.ts';
+import { publicChanges } from '#exports/changes/public-changes.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Call, defineTask, publicFlag } from '../task.ts';
 import type { Warning } from '../warning.ts';
 import { staleFeed } from './options.ts';

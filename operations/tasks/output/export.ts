@@ -1,14 +1,14 @@
 // Writes the current records into a folder or a workbook, in one of the export formats.
 import * as z from 'zod';
-import { parseFilter } from '../../../catalogue/filter.ts';
-import { parseBagField } from '../../../exports/bagit/bag-info.ts';
-import { offsetFormat } from '../../../exports/date-time.ts';
-import { checkSelection, type ExportSummary, exportStore } from '../../../exports/export.ts';
-import { exportFormats } from '../../../exports/formats.ts';
-import { exportWorkbookFile, isWorkbookFile } from '../../../exports/office/workbook-file.ts';
-import { unknownAddress } from '../../../exports/oparl/addresses.ts';
-import { countDocuments, type Selection } from '../../../exports/selection/documents.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
+import { parseFilter } from '#catalogue/filter.ts';
+import { parseBagField } from '#exports/bagit/bag-info.ts';
+import { offsetFormat } from '#exports/date-time.ts';
+import { checkSelection, type ExportSummary, exportStore } from '#exports/export.ts';
+import { exportFormats } from '#exports/formats.ts';
+import { exportWorkbookFile, isWorkbookFile } from '#exports/office/workbook-file.ts';
+import { unknownAddress } from '#exports/oparl/addresses.ts';
+import { countDocuments, type Selection } from '#exports/selection/documents.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';

@@ -1,18 +1,18 @@
 // Writes or updates the public website.
 import path from 'node:path';
 import * as z from 'zod';
-import { questionsAboutPublished } from '../../../catalogue/check-up/site-names.ts';
-import { doubtText } from '../../../catalogue/check-up/wording.ts';
-import { HiddenMeanwhile } from '../../../exports/site/documents/later-edits.ts';
-import type { Run } from '../../../exports/site/documents/sources.ts';
-import { type PublishReport, siteLocales } from '../../../exports/site/options.ts';
-import { publishSite } from '../../../exports/site/publish.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { readDismissals } from '../../../pipeline/store/edits/dismissals.ts';
-import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { isSource } from '../../../schemas/updates.ts';
-import { overlaps, readPlaces, rememberPlace } from '../../updates/places.ts';
+import { questionsAboutPublished } from '#catalogue/check-up/site-names.ts';
+import { doubtText } from '#catalogue/check-up/wording.ts';
+import { HiddenMeanwhile } from '#exports/site/documents/later-edits.ts';
+import type { Run } from '#exports/site/documents/sources.ts';
+import { type PublishReport, siteLocales } from '#exports/site/options.ts';
+import { publishSite } from '#exports/site/publish.ts';
+import { overlaps, readPlaces, rememberPlace } from '#operations/updates/places.ts';
+import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isSource } from '#schemas/updates.ts';
 import { type Call, defineTask } from '../task.ts';
 import { meetingFilter, rememberOption } from './options.ts';
 

@@ -1,14 +1,14 @@
 // Sends what has changed since the last push to a search index, once or until it is stopped.
 import * as z from 'zod';
-import { openChangeFeed } from '../../../exports/changes/feed.ts';
-import { indexName, passageIndexName } from '../../../exports/opensearch/index-template.ts';
-import { credentialVariables, type Engine, engines, validIndexName } from '../../../exports/push/engines.ts';
-import { followChanges } from '../../../exports/push/follow.ts';
-import { pushLimits } from '../../../exports/push/limits.ts';
-import { type PushOrder, type PushSummary, pushChanges } from '../../../exports/push/push.ts';
-import { withBackoff } from '../../../exports/push/retry.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { rememberPlace } from '../../updates/places.ts';
+import { openChangeFeed } from '#exports/changes/feed.ts';
+import { indexName, passageIndexName } from '#exports/opensearch/index-template.ts';
+import { credentialVariables, type Engine, engines, validIndexName } from '#exports/push/engines.ts';
+import { followChanges } from '#exports/push/follow.ts';
+import { pushLimits } from '#exports/push/limits.ts';
+import { type PushOrder, type PushSummary, pushChanges } from '#exports/push/push.ts';
+import { withBackoff } from '#exports/push/retry.ts';
+import { rememberPlace } from '#operations/updates/places.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 import { rememberOption, siteUrl } from './options.ts';

@@ -1,13 +1,13 @@
 // Imports sample minutes, and picks the record with the most items.
 import path from 'node:path';
 import * as z from 'zod';
-import { defaultConfiguration as configuration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
-import { storedRecord } from '../../../pipeline/store/records/repository.ts';
-import { completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
+import { completeRun, type RunHooks, type RunPlan } from '#operations/runs/run.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { eachNewContent } from '#pipeline/jobs/intake/local/entries.ts';
+import { storedRecord } from '#pipeline/store/records/repository.ts';
+import { defaultConfiguration as configuration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Call, defineTask } from '../task.ts';
 
 export const demo = defineTask({

@@ -1,24 +1,27 @@
 // Extracts the record of one file without a store, on workers that stay warm between calls.
-
 import os from 'node:os';
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
-import type { AssistReport } from '../../../assist/runs/report.ts';
-import { importTemporarily } from '../../../assist/runs/temporary-store.ts';
-import type { Configuration } from '../../../pipeline/config/configuration.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { inlineInputs } from '../../../pipeline/formats/transcriptions/repository.ts';
-import { type Source, sourcesOfFile } from '../../../pipeline/intake/files/listing.ts';
-import { openSource } from '../../../pipeline/intake/files/open.ts';
-import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
-import { readLimits } from '../../../pipeline/limits.ts';
-import { type ProfileOffer, profileHash } from '../../../pipeline/profiles/offer.ts';
-import { openWorkerPool, type WorkerPool } from '../../../pipeline/workers/pool.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { runModel } from '../../runs/model.ts';
-import { modelOptions, profileOptions, readingOptions, resolveOffer } from '../../runs/options.ts';
+import { planOf, wantsModel } from '#assist/endpoint/settings.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
+import { importTemporarily } from '#assist/runs/temporary-store.ts';
+import { runModel } from '#operations/runs/model.ts';
+import { modelOptions, profileOptions, readingOptions, resolveOffer } from '#operations/runs/options.ts';
+import { outdatedOffer } from '#operations/runs/profile-upgrade.ts';
+import { type Source, sourcesOfFile } from '#pipeline/jobs/intake/files/listing.ts';
+import { openSource } from '#pipeline/jobs/intake/files/open.ts';
+import { eachFile, eachNewContent } from '#pipeline/jobs/intake/local/entries.ts';
+import { runDocuments } from '#pipeline/jobs/intake/local/run.ts';
+import { openWorkerPool, type WorkerPool } from '#pipeline/jobs/workers/pool.ts';
+import type { Result } from '#pipeline/jobs/workers/result.ts';
+import { inlineInputs } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { type ProfileOffer, profileHash } from '#pipeline/stages/profiles/offer.ts';
+import { parseResult } from '#pipeline/store/records/migrations.ts';
+import type { Configuration } from '#pipeline/system/config/configuration.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { readLimits } from '#pipeline/system/limits.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { defineTask } from '../task.ts';
 
 const cores = os.availableParallelism();
@@ -108,3 +111,36 @@ function poolFor(configuration: Configuration, offer: ProfileOffer | undefined, 
 export async function closeWorkers(): Promise<void> {
   await Promise.all([...pools.values()].map(({ pool }) => pool.close()));
 }
+
+/** The record or the failure of one file, without a store. */
+export const resultOfFile = defineTask({
+  input: readingOptions.extend({ ...profileOptions.shape, file: z.string() }),
+  async run(_, { file, ...options }, { signal }) {
+    const offer = await resolveOffer(options);
+    const configuration = resolveConfiguration(options);
+    const sources = await sourcesOfFile(file);
+    if (sources.length > 1)
+      throw new MinutebookError(
+        'bad_args',
+        `${file} holds ${sources.length} documents. Use \`extract\` or \`import\`.`,
+      );
+    const results: Result[] = [];
+    const { outcomes, stop } = await runDocuments({
+      command: 'show',
+      store: null,
+      configuration,
+      offer,
+      jobs: 1,
+      signal,
+      total: 1,
+      entries: (intake) => eachFile(sources, intake),
+      onOutcome: (_, result) => void (result && results.push(result)),
+    });
+    const [result] = results;
+    const found =
+      result?.failure ?? (result?.delivered && parseResult(Buffer.from(result.delivered.json), file).result);
+    if (found) return { found, outcomes, warnings: outdatedOffer(offer) };
+    const fault = stop ?? outcomes[0]?.fault;
+    throw new MinutebookError(fault?.code ?? 'internal', fault?.message ?? `${file} produced no result.`);
+  },
+});

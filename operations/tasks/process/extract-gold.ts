@@ -1,18 +1,18 @@
 // Extracts the files of gold records without a store, so that their records can be scored.
 import * as z from 'zod';
-import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
-import type { AssistReport } from '../../../assist/runs/report.ts';
-import { extractGold as extractLabelled } from '../../../evaluation/extraction.ts';
-import type { GoldDocument } from '../../../evaluation/gold-set.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
-import { profileOfOutcome } from '../../../pipeline/intake/local/report.ts';
-import type { Outcome } from '../../../pipeline/workers/outcome.ts';
-import { type ModelHooks, type ModelReading, readFiles } from '../../runs/model.ts';
-import { modelOptions, profileOptions, readingOptions, resolveOffer } from '../../runs/options.ts';
-import { outdatedOffer } from '../../runs/profile-upgrade.ts';
-import type { RunHooks } from '../../runs/run.ts';
+import { planOf, wantsModel } from '#assist/endpoint/settings.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
+import { extractGold as extractLabelled } from '#evaluation/extraction.ts';
+import type { GoldDocument } from '#evaluation/gold-set.ts';
+import { type ModelHooks, type ModelReading, readFiles } from '#operations/runs/model.ts';
+import { modelOptions, profileOptions, readingOptions, resolveOffer } from '#operations/runs/options.ts';
+import { outdatedOffer } from '#operations/runs/profile-upgrade.ts';
+import type { RunHooks } from '#operations/runs/run.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { eachNewContent } from '#pipeline/jobs/intake/local/entries.ts';
+import { profileOfOutcome } from '#pipeline/jobs/intake/local/report.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 

@@ -1,17 +1,17 @@
 // Extracts the records of files and folders without a store. The caller takes each result from `onOutcome`.
 import { existsSync } from 'node:fs';
 import * as z from 'zod';
-import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
-import type { AssistReport } from '../../../assist/runs/report.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { eachFile, eachNewContent } from '../../../pipeline/intake/local/entries.ts';
-import { checkReportFile, rowsOfRun, writeReport } from '../../runs/file-report.ts';
-import { type ModelHooks, readFiles } from '../../runs/model.ts';
-import { fileOptions, resolveOffer } from '../../runs/options.ts';
-import { outdatedOffer } from '../../runs/profile-upgrade.ts';
-import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
+import { planOf, wantsModel } from '#assist/endpoint/settings.ts';
+import type { AssistReport } from '#assist/runs/report.ts';
+import { checkReportFile, rowsOfRun, writeReport } from '#operations/runs/file-report.ts';
+import { type ModelHooks, readFiles } from '#operations/runs/model.ts';
+import { fileOptions, resolveOffer } from '#operations/runs/options.ts';
+import { outdatedOffer } from '#operations/runs/profile-upgrade.ts';
+import { type CompletedRun, completeRun, type RunHooks, type RunPlan } from '#operations/runs/run.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { eachFile, eachNewContent } from '#pipeline/jobs/intake/local/entries.ts';
+import { openFindingAid } from '#pipeline/stages/edits/metadata/open.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 

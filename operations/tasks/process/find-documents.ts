@@ -1,11 +1,11 @@
 // Lists the documents that an import of web addresses would take, without downloading them.
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { FoundDocuments } from '../../../schemas/web.ts';
-import { WebDelivery } from '../../../sources/delivery.ts';
-import { checkFilters, webOptions } from '../../runs/options.ts';
+import { checkFilters, webOptions } from '#operations/runs/options.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { FoundDocuments } from '#schemas/web.ts';
+import { WebDelivery } from '#sources/delivery.ts';
 import { type Call, defineTask } from '../task.ts';
 
 interface Hooks {

@@ -1,41 +1,42 @@
 // Imports files and folders of this machine, buckets and web addresses. The server and `enqueue` queue their files instead.
-// Every file enters the store through pipeline/intake/register.ts.
+// Every file enters the store through pipeline/jobs/intake/register.ts.
 
 import * as z from 'zod';
-import { planOf, wantsModel } from '../../../assist/endpoint/settings.ts';
-import type { CheckUp } from '../../../catalogue/check-up/schema.ts';
-import type { Defaults } from '../../../catalogue/links/edits/organization-requests.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
-import { openFindingAid } from '../../../pipeline/edits/metadata/open.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { acquireConverter } from '../../../pipeline/formats/converter.ts';
-import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
-import { answerIn } from '../../../pipeline/intake/publication-answer.ts';
-import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
-import { checkModelFiles } from '../../../pipeline/tagger/model-files.ts';
-import type { Outcome } from '../../../pipeline/workers/outcome.ts';
-import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
-import type { Replacement } from '../../../schemas/replacement.ts';
-import type { ReturnedFile } from '../../../schemas/returned-file.ts';
-import type { PlaceResult } from '../../../schemas/updates.ts';
-import type { FoundDocuments } from '../../../schemas/web.ts';
-import type { WebDelivery } from '../../../sources/delivery.ts';
-import { listFolders } from '../../../sources/files/folders.ts';
-import { isWebAddress } from '../../../sources/web/address.ts';
-import type { TaskContext } from '../../archive/context.ts';
-import type { ArchiveOptions } from '../../archive/options.ts';
-import { checkUpAfterImport, withSettledKinds } from '../../runs/check-up.ts';
-import { checkReportFile, rowsOfRun, writeReport } from '../../runs/file-report.ts';
-import { type ModelHooks, runModel } from '../../runs/model.ts';
-import { checkFilters, deliveryOptions, resolveOffer, webOptions } from '../../runs/options.ts';
-import { outdatedOffer, outdatedProfiles } from '../../runs/profile-upgrade.ts';
-import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
-import { withSourceChanges } from '../../runs/successors.ts';
-import { type DeliveryAnswers, openAnswers } from '../../updates/answers/delivery.ts';
-import { isLocalPath } from '../../updates/sources.ts';
-import { type Repetition, SourceTracker } from '../../updates/tracker.ts';
-import { economyOf } from '../../updates/weekly.ts';
+import { planOf, wantsModel } from '#assist/endpoint/settings.ts';
+import type { CheckUp } from '#catalogue/check-up/schema.ts';
+import type { Defaults } from '#catalogue/links/edits/organization-requests.ts';
+import type { TaskContext } from '#operations/archive/context.ts';
+import type { ArchiveOptions } from '#operations/archive/options.ts';
+import { checkUpAfterImport, withSettledKinds } from '#operations/runs/check-up.ts';
+import { checkReportFile, rowsOfRun, writeReport } from '#operations/runs/file-report.ts';
+import { type ModelHooks, runModel } from '#operations/runs/model.ts';
+import { checkFilters, deliveryOptions, resolveOffer, webOptions } from '#operations/runs/options.ts';
+import { outdatedOffer, outdatedProfiles } from '#operations/runs/profile-upgrade.ts';
+import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '#operations/runs/run.ts';
+import { withSourceChanges } from '#operations/runs/successors.ts';
+import { type DeliveryAnswers, openAnswers } from '#operations/updates/answers/delivery.ts';
+import { isLocalPath } from '#operations/updates/sources.ts';
+import { type Repetition, SourceTracker } from '#operations/updates/tracker.ts';
+import { economyOf } from '#operations/updates/weekly.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { listUploads } from '#pipeline/jobs/intake/files/saved-files.ts';
+import { eachNewContent } from '#pipeline/jobs/intake/local/entries.ts';
+import { answerIn } from '#pipeline/jobs/intake/publication-answer.ts';
+import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
+import { acquireConverter } from '#pipeline/readers/formats/converter.ts';
+import { keptOptions } from '#pipeline/stages/edits/kept-options.ts';
+import { openFindingAid } from '#pipeline/stages/edits/metadata/open.ts';
+import { checkModelFiles } from '#pipeline/stages/tagger/model-files.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { PublicationAnswer, StricterFile } from '#schemas/edits/publication-answer.ts';
+import type { Replacement } from '#schemas/replacement.ts';
+import type { ReturnedFile } from '#schemas/returned-file.ts';
+import type { PlaceResult } from '#schemas/updates.ts';
+import type { FoundDocuments } from '#schemas/web.ts';
+import type { WebDelivery } from '#sources/delivery.ts';
+import { isWebAddress } from '#sources/web/address.ts';
 import { rememberOption } from '../output/options.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';
@@ -80,7 +81,7 @@ export const importFiles = defineTask({
     const { store, catalogue } = context;
     const { signal } = call;
     await using web = options.paths.some(isWebAddress)
-      ? new (await import('../../../sources/delivery.ts')).WebDelivery(store, {
+      ? new (await import('#sources/delivery.ts')).WebDelivery(store, {
           ...options,
           signal,
           onPage: call.onPage,
@@ -136,7 +137,7 @@ async function withDownloads(
   web: WebDelivery,
   hasFinished: boolean,
 ): Promise<CompletedRun> {
-  const { followTakeDowns } = await import('../../updates/take-downs.ts');
+  const { followTakeDowns } = await import('#operations/updates/take-downs.ts');
   const losses = hasFinished ? await followTakeDowns(context, web.holdings) : { gone: [], failures: [] };
   const [gone, failedDownloads] = [
     [...(run.report.gone ?? []), ...losses.gone],
@@ -173,12 +174,12 @@ async function planImport(
   const given = answerIn(options);
   checkModelFiles();
   await context.createStore?.();
-  const local = await listFolders(
+  const local = await listSources(
     options.paths.filter(isLocalPath),
     isS3Address(address) ? null : store.place,
     options,
   );
-  const { sources, skipped } = await tracker.select(local);
+  const { sources, skipped } = await tracker.select([local, ...(await listUploads(options.uploads, options))]);
   const found = await web?.find(options.paths.filter(isWebAddress));
   if (found && (await call.confirmDownload?.(found)) === false)
     throw new MinutebookError('bad_args', 'Nothing was downloaded.', {
@@ -227,7 +228,7 @@ async function planImport(
     saveDefaults:
       defaults &&
       (async (outcomes) => {
-        const { saveDefaults } = await import('../../defaults.ts');
+        const { saveDefaults } = await import('#operations/defaults.ts');
         await saveDefaults(store, defaults, { files: filesOf(outcomes), catalogue });
       }),
     // Files that were imported before are included, so that repeating the import resumes the model's work.
@@ -244,6 +245,6 @@ async function planImport(
 /** An import without these options does not load the catalogue's code. */
 async function defaultsIn(options: Defaults): Promise<Defaults | undefined> {
   if ((options.organization ?? options.body ?? options.currency) === undefined) return undefined;
-  const { checkedDefaults } = await import('../../../catalogue/links/edits/organization-requests.ts');
+  const { checkedDefaults } = await import('#catalogue/links/edits/organization-requests.ts');
   return checkedDefaults(options);
 }

@@ -1,14 +1,14 @@
 // Extracts outdated documents again and reports how their facts change. Only `apply` stores the new records.
 import * as z from 'zod';
-import { documentsWhere } from '../../../exports/selection/where.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
-import type { Difference } from '../../../pipeline/reextract/differences.ts';
-import { reextract as extractAgain, type Reextracted, selectOutdated } from '../../../pipeline/reextract/reextract.ts';
-import { watchApprovals } from '../../runs/approvals.ts';
-import { jobsOption, readingOptions } from '../../runs/options.ts';
-import { upgradeProfiles } from '../../runs/profile-upgrade.ts';
+import { documentsWhere } from '#exports/selection/where.ts';
+import { watchApprovals } from '#operations/runs/approvals.ts';
+import { jobsOption, readingOptions } from '#operations/runs/options.ts';
+import { upgradeProfiles } from '#operations/runs/profile-upgrade.ts';
+import type { Difference } from '#pipeline/jobs/reextract/differences.ts';
+import { reextract as extractAgain, type Reextracted, selectOutdated } from '#pipeline/jobs/reextract/reextract.ts';
+import { keptOptions } from '#pipeline/stages/edits/kept-options.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 

@@ -1,15 +1,18 @@
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { keptOptions } from '../../../pipeline/edits/kept-options.ts';
-import { eachStored } from '../../../pipeline/intake/local/entries.ts';
-import { updateAllCurrentKeys } from '../../../pipeline/store/records/current-keys.ts';
-import { selectForRetry } from '../../../pipeline/store/records/retry-selection.ts';
-import { ignoreReadOnly } from '../../../pipeline/system-errors.ts';
-import { errorCode } from '../../../schemas/failure.ts';
-import { watchApprovals } from '../../runs/approvals.ts';
-import { jobsOption, readingOptions } from '../../runs/options.ts';
-import { upgradeProfiles } from '../../runs/profile-upgrade.ts';
-import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '../../runs/run.ts';
+import * as z from 'zod';
+import { watchApprovals } from '#operations/runs/approvals.ts';
+import { jobsOption, readingOptions } from '#operations/runs/options.ts';
+import { upgradeProfiles } from '#operations/runs/profile-upgrade.ts';
+import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '#operations/runs/run.ts';
+import { eachStored } from '#pipeline/jobs/intake/local/entries.ts';
+import { keptOptions } from '#pipeline/stages/edits/kept-options.ts';
+import { updateAllCurrentKeys } from '#pipeline/store/records/current-keys.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
+import { selectForRetry } from '#pipeline/store/records/retry-selection.ts';
+import type { Configuration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
+import { ignoreReadOnly } from '#pipeline/system/system-errors.ts';
+import { errorCode } from '#schemas/failure.ts';
 import { type Call, defineTask } from '../task.ts';
 
 export const retry = defineTask({
@@ -40,5 +43,20 @@ export const retry = defineTask({
       lostApprovals: await watchApprovals(store, documents),
     };
     return { ...(await completeRun(plan, options.jobs ?? jobs, call).finally(catalogue.allChanged)), warnings };
+  },
+});
+
+/** Processes one failed document again, and waits for the result. */
+export const retryDocument = defineTask({
+  input: z.strictObject({
+    id: z.string(),
+    /** The server's. A document that has a record keeps the options of its import. */
+    configuration: z.custom<Configuration>(),
+  }),
+  async run({ store, rebuilder }, { id, configuration }): Promise<{ readonly id: string } | null> {
+    const { originalSize, record } = await documentState(store, id);
+    if (originalSize === null) return null;
+    await rebuilder.rebuild(id, record === null ? configuration : undefined);
+    return { id };
   },
 });

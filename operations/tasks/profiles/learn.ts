@@ -1,19 +1,20 @@
-// Learns a profile for each template with reviewed documents. Only `apply` stores them and updates the records.
+// Learns a profile in a store, and rolls one back.
 import * as z from 'zod';
-import { type Learner, openLearner } from '../../../learning/store/learner.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { replaceProfile } from '../../../pipeline/profiles/repository.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { findResult } from '../../../pipeline/store/records/repository.ts';
-import type { Preview } from '../../../schemas/learning/teaching.ts';
+import { type Learner, openLearner } from '#learning/store/learner.ts';
+import { findProfile, replaceProfile, rollBackProfile as rollBack } from '#pipeline/stages/profiles/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { findResult } from '#pipeline/store/records/repository.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Preview } from '#schemas/learning/teaching.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
-import { type Updated, updateDocuments } from './update.ts';
+import { type Updated, updateDocuments } from './profiles.ts';
 
 interface Hooks extends ProgressHooks {
   readonly onPreview?: (preview: Preview) => void;
 }
 
+/** Learns a profile for each template with reviewed documents. Only `apply` stores them and updates the records. */
 export const learnInStore = defineTask({
   input: z.strictObject({
     /** Learns only the template of this document. */
@@ -55,3 +56,15 @@ async function startingDocuments(store: Store, learner: Learner, named: string |
     `${store.place} has no reviewed document. Review one with \`minutebook review\`, or learn from files with --gold.`,
   );
 }
+
+/** Returns to the previous version of a profile, and updates its documents. */
+export const rollBackProfile = defineTask({
+  input: z.strictObject({ name: z.string() }),
+  async run(context, input, call: Call<ProgressHooks>) {
+    const { store } = context;
+    const profile = await findProfile(store, input.name);
+    await rollBack(store, profile);
+    const affected = await openLearner(store).affected(profile.name);
+    return { name: profile.name, update: await updateDocuments(context, affected, call) };
+  },
+});

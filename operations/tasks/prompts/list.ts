@@ -1,13 +1,12 @@
-// Lists the telephone numbers, e-mail addresses and closures that recur, and the batches that made items public.
-
+// The questions that a review asks, and their places.
 import * as z from 'zod';
-import type { ReadCatalogue } from '../../../catalogue/database.ts';
-import { readLogs } from '../../../catalogue/look-alikes/logs.ts';
-import { listPrompts, openingsIn } from '../../../catalogue/prompts/prompts.ts';
-import type { PromptList } from '../../../schemas/edits/prompts.ts';
-import { promptPlace } from '../../../schemas/edits/prompts.ts';
+import type { ReadCatalogue } from '#catalogue/database.ts';
+import { readLogs } from '#catalogue/look-alikes/logs.ts';
+import { listPrompts, openingsIn, placesOfPrompt } from '#catalogue/prompts/prompts.ts';
+import { type PromptList, promptPlace } from '#schemas/edits/prompts.ts';
 import { defineTask } from '../task.ts';
 
+/** Lists the telephone numbers, e-mail addresses and closures that recur, and the batches that made items public. */
 export const prompts = defineTask({
   input: z.strictObject({
     document: promptPlace.shape.document.optional().describe('only its prompts, and no openings'),
@@ -20,4 +19,12 @@ export const prompts = defineTask({
       openings: document ? [] : openingsIn(await readLogs(store, read)),
     };
   },
+});
+
+/** Lists the places of a recurring prompt. */
+export const promptPlaces = defineTask({
+  input: z.strictObject({ id: z.string() }),
+  run: async ({ store, catalogue }, { id }) => ({
+    places: await placesOfPrompt(store, (use) => catalogue.read(false, use), id),
+  }),
 });

@@ -2,22 +2,17 @@
 import { randomUUID } from 'node:crypto';
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { localAuthor } from '../../../pipeline/review/corrections/local.ts';
-import {
-  type Answered,
-  changeAnswer,
-  lastRequest,
-  readAnswers,
-} from '../../../pipeline/store/edits/publication-answers.ts';
-import { noteEdit, noteEditOfMany } from '../../../pipeline/store/edits/recent.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { TaskContext } from '#operations/archive/context.ts';
+import { localAuthor } from '#pipeline/jobs/review/corrections/local.ts';
+import { type Answered, changeAnswer, lastRequest, readAnswers } from '#pipeline/store/edits/publication-answers.ts';
+import { noteEdit, noteEditOfMany } from '#pipeline/store/edits/recent.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import {
   type AnswerChange,
   type AnswerReport,
   answerRequest,
   type PublicationAnswer,
-} from '../../../schemas/edits/publication-answer.ts';
-import type { TaskContext } from '../../archive/context.ts';
+} from '#schemas/edits/publication-answer.ts';
 import { defineTask, InputError } from '../task.ts';
 import {
   allFiles,

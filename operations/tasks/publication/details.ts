@@ -1,14 +1,19 @@
 // Says what is withheld of one document, and why.
 import * as z from 'zod';
-import { withheldForRemark } from '../../../extractors/privacy/publication/closed-remarks.ts';
-import { garbledPages } from '../../../pipeline/public/garbled.ts';
-import { recordedObstacle } from '../../../pipeline/public/obstacles.ts';
-import { publicMatches } from '../../../pipeline/public/undecided.ts';
-import { readWithheldParts } from '../../../pipeline/public/view.ts';
-import { readCorrections } from '../../../pipeline/review/corrections/state.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { documentState } from '../../../pipeline/store/records/repository.ts';
-import type { Evidence } from '../../../schemas/evidence.ts';
+import { takenDownIds } from '#catalogue/protection/taken-down.ts';
+import { withheldForRemark } from '#extractors/privacy/publication/closed-remarks.ts';
+import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import { garbledPages } from '#pipeline/public/garbled.ts';
+import { recordedObstacle } from '#pipeline/public/obstacles.ts';
+import { publicMatches } from '#pipeline/public/undecided.ts';
+import { readWithheldParts } from '#pipeline/public/view.ts';
+import { withoutWording } from '#pipeline/public/wording.ts';
+import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState, findDocument, readRecord } from '#pipeline/store/records/repository.ts';
+import type { DocumentAnswer } from '#schemas/edits/publication-answer.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import { defineTask } from '../task.ts';
 
 const maxQuote = 200;
 
@@ -106,3 +111,17 @@ export async function publicationDetails(store: Store, id: string): Promise<With
     ...(hasLapsed && { newText: quote(review?.newText) }),
   };
 }
+
+/** Tells whether the file of one document is already public, and what then remains closed in it. */
+export const publicationAnswer = defineTask({
+  input: z.strictObject({ id: z.string() }),
+  async run({ store }, { id }): Promise<DocumentAnswer | null> {
+    const document = await findDocument(store, id);
+    if (document === null) return null;
+    const answer = (await readAnswer(store, document.fileId)) ?? null;
+    const loaded = answer === 'already-public' ? await readRecord(store, document.record) : null;
+    const own = { [document.id]: { file: document.fileId, version: document.record?.version ?? null } };
+    const isTakenDown = (await takenDownIds(store, own)).length > 0 || undefined;
+    return { answer, isTakenDown, ...(loaded && { withoutWording: await withoutWording(store, loaded.record) }) };
+  },
+});

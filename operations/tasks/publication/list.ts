@@ -1,13 +1,13 @@
 // Lists documents with what is withheld from the public, and why.
 
 import * as z from 'zod';
-import { listInSteps } from '../../../catalogue/browse/document-steps.ts';
-import { documentPage, documentsQuery, publicationStatus } from '../../../catalogue/browse/documents.ts';
-import { organizationTest } from '../../../catalogue/organizations.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { type Reason, states } from '../../../pipeline/public/standing.ts';
-import { readArchiveMasks } from '../../../pipeline/store/edits/archive-masks.ts';
-import { orCorruption } from '../../../pipeline/system-errors.ts';
+import { listInSteps } from '#catalogue/browse/document-steps.ts';
+import { documentPage, documentsQuery, publicationStatus } from '#catalogue/browse/documents.ts';
+import { organizationTest } from '#catalogue/organizations.ts';
+import { type Reason, states } from '#pipeline/public/standing.ts';
+import { readArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { defineTask } from '../task.ts';
 import type { Withholding } from './details.ts';
 import { publicationDetails, withholding } from './details.ts';

@@ -2,14 +2,14 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../../catalogue/check-up/rows.ts';
-import { currentBodyId } from '../../../catalogue/current-ids.ts';
-import { paperKinds } from '../../../catalogue/links/papers/documents.ts';
-import { bodiesMatching } from '../../../exports/selection/filter.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { findDocument, listDocuments } from '../../../pipeline/store/records/repository.ts';
-import { runEvents } from '../../../pipeline/store/records/run-log.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { currentBodyId } from '#catalogue/current-ids.ts';
+import { paperKinds } from '#catalogue/links/papers/documents.ts';
+import { bodiesMatching } from '#exports/selection/filter.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { findDocument, listDocuments } from '#pipeline/store/records/repository.ts';
+import { runEvents } from '#pipeline/store/records/run-log.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export async function allFiles(store: Store): Promise<Set<string>> {
   return new Set(await Array.fromAsync(listDocuments(store), ({ fileId }) => fileId));

@@ -1,16 +1,17 @@
 // Carries an answer for a folder, a body or the archive over to the sources, whose new files it concerns.
-import type { Answered, GivenAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { AnswerChange, AnswerReport, AnswerRequest } from '../../../schemas/edits/publication-answer.ts';
-import { readSources } from '../../updates/answers/migration.ts';
-import { isStricter, strictestOf } from '../../updates/answers/nesting.ts';
+
+import { readSources } from '#operations/updates/answers/migration.ts';
+import { isStricter, strictestOf } from '#operations/updates/answers/nesting.ts';
 import {
   liftRestrictions,
   meaningsOf,
   restrictFolders,
   sourcesInside,
   waitForFiles,
-} from '../../updates/answers/restrict.ts';
+} from '#operations/updates/answers/restrict.ts';
+import type { Answered, GivenAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { AnswerChange, AnswerReport, AnswerRequest } from '#schemas/edits/publication-answer.ts';
 
 interface Request extends Pick<AnswerRequest, 'answered'> {
   readonly answer: AnswerChange;

@@ -1,11 +1,11 @@
 // Gives the standing of every document that has been read, as the next website will have it.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '../../../catalogue/check-up/rows.ts';
-import { isPublished } from '../../../exports/site/documents/archive.ts';
-import type { CheckedDocument } from '../../../pipeline/public/protected-store.ts';
-import { type Standing, standingOf } from '../../../pipeline/public/standing.ts';
-import type { PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
-import type { TaskContext } from '../../archive/context.ts';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { isPublished } from '#exports/site/documents/archive.ts';
+import type { TaskContext } from '#operations/archive/context.ts';
+import type { CheckedDocument } from '#pipeline/public/protected-store.ts';
+import { type Standing, standingOf } from '#pipeline/public/standing.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 
 interface Row {
   readonly id: string;

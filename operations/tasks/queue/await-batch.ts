@@ -1,7 +1,7 @@
 // Waits until every document of a batch has its result.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type BatchStatus, statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { type BatchStatus, statusOfBatch } from '#pipeline/jobs/intake/batch-status.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Call } from '../task.ts';
 
 /** Milliseconds between two looks into the store; its listings take about a second for 50,000 documents. */

@@ -1,8 +1,8 @@
 // Counts the jobs that wait for the language model, and waits for them.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { costOf, type Usage } from '../../../assist/endpoint/budget.ts';
-import { countJobs, isMarked, type JobCounts, type JobGroup, usageOf } from '../../../assist/runs/jobs.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { costOf, type Usage } from '#assist/endpoint/budget.ts';
+import { countJobs, isMarked, type JobCounts, type JobGroup, usageOf } from '#assist/runs/jobs.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 
 export interface GroupStatus extends JobCounts {
   readonly hasFailures?: boolean;

@@ -1,12 +1,13 @@
 // Queues the documents again that have neither a result nor a job.
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { demandRedis } from '../../../pipeline/config/services.ts';
-import { queuePlaceOf } from '../../../pipeline/queue/jobs.ts';
-import { openQueues } from '../../../pipeline/queue/queues.ts';
-import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
-import { sweep as sweepStore } from '../../../pipeline/queue/sweep.ts';
-import { readingOptions } from '../../runs/options.ts';
+
+import { readingOptions } from '#operations/runs/options.ts';
+import { queuePlaceOf } from '#pipeline/jobs/queue/jobs.ts';
+import { openQueues } from '#pipeline/jobs/queue/queues.ts';
+import { demandFitRedis } from '#pipeline/jobs/queue/redis.ts';
+import { sweep as sweepStore } from '#pipeline/jobs/queue/sweep.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
+import { demandRedis } from '#pipeline/system/config/services.ts';
 import { defineTask } from '../task.ts';
 
 export const sweep = defineTask({

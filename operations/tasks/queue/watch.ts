@@ -1,11 +1,11 @@
 // Follows the queue of a store. The caller asks for its state as often as it likes, and closes it.
 import * as z from 'zod';
-import { countJobs } from '../../../assist/runs/jobs.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { demandRedis } from '../../../pipeline/config/services.ts';
-import { queuePlaceOf } from '../../../pipeline/queue/jobs.ts';
-import { watchProgress } from '../../../pipeline/queue/progress.ts';
+import { countJobs } from '#assist/runs/jobs.ts';
+import { queuePlaceOf } from '#pipeline/jobs/queue/jobs.ts';
+import { watchProgress } from '#pipeline/jobs/queue/progress.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { demandRedis } from '#pipeline/system/config/services.ts';
 import { defineTask } from '../task.ts';
 
 export const watchQueue = defineTask({

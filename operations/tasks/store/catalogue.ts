@@ -1,14 +1,14 @@
 // Builds or updates the catalogue, and the public one if it exists.
 import { existsSync, rmSync } from 'node:fs';
 import * as z from 'zod';
-import { rowCounts } from '../../../catalogue/counts.ts';
-import { openForReading } from '../../../catalogue/database.ts';
-import { catalogueFileOf, publicCatalogueFile } from '../../../catalogue/location.ts';
-import type { UpdateOptions } from '../../../catalogue/update.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { TimedUpdate } from '../../archive/context.ts';
-import { updateWatched } from '../../archive/local-updates.ts';
-import type { ArchiveOptions } from '../../archive/options.ts';
+import { rowCounts } from '#catalogue/counts.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { catalogueFileOf, publicCatalogueFile } from '#catalogue/location.ts';
+import type { UpdateOptions } from '#catalogue/update.ts';
+import type { TimedUpdate } from '#operations/archive/context.ts';
+import { updateWatched } from '#operations/archive/local-updates.ts';
+import type { ArchiveOptions } from '#operations/archive/options.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';
 

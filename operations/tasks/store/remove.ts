@@ -1,12 +1,12 @@
 // Erases files and everything derived from them.
 import * as z from 'zod';
-import { catalogueCopies } from '../../../catalogue/purge.ts';
-import { type OtherVersion, otherVersions } from '../../../catalogue/versions/other-versions.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { TaskContext } from '../../archive/context.ts';
-import { planRemoval, type RemovalPlan, wasRemoved } from '../../remove/plan.ts';
-import { removeFiles } from '../../remove/remove.ts';
+import { catalogueCopies } from '#catalogue/purge.ts';
+import { type OtherVersion, otherVersions } from '#catalogue/versions/other-versions.ts';
+import type { TaskContext } from '#operations/archive/context.ts';
+import { planRemoval, type RemovalPlan, wasRemoved } from '#operations/remove/plan.ts';
+import { removeFiles } from '#operations/remove/remove.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Call, defineTask } from '../task.ts';
 
 /** A shorter prefix is too easily a typing error that matches another document. */

@@ -1,10 +1,10 @@
 // Checks a store for damage, and repairs what it can if asked to.
 import * as z from 'zod';
-import { journalHashes } from '../../../exports/changes/journal.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { updateAllCurrentKeys, wrongCurrentKeys } from '../../../pipeline/store/records/current-keys.ts';
-import type { Checked } from '../../../pipeline/store/records/verification.ts';
-import { verifyStore } from '../../verify.ts';
+import { journalHashes } from '#exports/changes/journal.ts';
+import { verifyStore } from '#operations/verify.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { updateAllCurrentKeys, wrongCurrentKeys } from '#pipeline/store/records/current-keys.ts';
+import type { Checked } from '#pipeline/store/records/verification.ts';
 import { defineTask } from '../task.ts';
 
 interface Verification {
@@ -23,7 +23,9 @@ export const verify = defineTask({
   async run(context, { repair }): Promise<Verification> {
     const { store } = context;
     const wrong = await wrongCurrentKeys(store);
-    const repaired = repair ? await Array.fromAsync((await import('../../repair.ts')).repairHistories(context)) : [];
+    const repaired = repair
+      ? await Array.fromAsync((await import('#operations/repair.ts')).repairHistories(context))
+      : [];
     const checked = await Array.fromAsync(verifyStore(store, { journalHash: journalHashes(store), repair }));
     const faults = [...repaired, ...checked].filter(({ fault }) => fault !== null);
     // Other damage to a file explains its stale keys.

@@ -1,22 +1,22 @@
 // Shows what a source holds, and remembers it without importing it. Only an administrator may name one.
 import path from 'node:path';
 import * as z from 'zod';
-import { checkedDefaults } from '../../../catalogue/links/edits/organization-requests.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { eachInBucket } from '../../../pipeline/intake/files/bucket-sources.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { defaultAnswer } from '../../../pipeline/intake/publication-answer.ts';
-import { isInside } from '../../../pipeline/local-paths.ts';
-import { isS3Address } from '../../../pipeline/store/objects/s3/address.ts';
-import { publicationAnswer } from '../../../schemas/edits/publication-answer.ts';
-import type { Place, SourcePreview } from '../../../schemas/updates.ts';
-import { isWebAddress } from '../../../sources/web/address.ts';
-import type { TaskContext } from '../../archive/context.ts';
-import { checkFilters, sourceFilters } from '../../runs/options.ts';
-import { readSources } from '../../updates/answers/migration.ts';
-import { restrictSource, sourcesInside } from '../../updates/answers/restrict.ts';
-import { idOf, isPaused, rememberPlace, requireNoSiteAt } from '../../updates/places.ts';
-import { sourceAt } from '../../updates/sources.ts';
+import { checkedDefaults } from '#catalogue/links/edits/organization-requests.ts';
+import type { TaskContext } from '#operations/archive/context.ts';
+import { checkFilters, sourceFilters } from '#operations/runs/options.ts';
+import { readSources } from '#operations/updates/answers/migration.ts';
+import { restrictSource, sourcesInside } from '#operations/updates/answers/restrict.ts';
+import { idOf, isPaused, rememberPlace, requireNoSiteAt } from '#operations/updates/places.ts';
+import { sourceAt } from '#operations/updates/sources.ts';
+import { eachInBucket } from '#pipeline/jobs/intake/files/bucket-sources.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { defaultAnswer } from '#pipeline/jobs/intake/publication-answer.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isInside } from '#pipeline/system/local-paths.ts';
+import { publicationAnswer } from '#schemas/edits/publication-answer.ts';
+import type { Place, SourcePreview } from '#schemas/updates.ts';
+import { isWebAddress } from '#sources/web/address.ts';
 import { findDocuments } from '../process/find-documents.ts';
 import { defineTask, parseInput } from '../task.ts';
 

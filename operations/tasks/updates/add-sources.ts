@@ -1,8 +1,8 @@
 // Remembers the sources of a sheet without importing them: all, or none if a row is wrong.
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { idOf } from '../../updates/places.ts';
-import { answerNamed, readSourceSheet } from '../../updates/source-sheet.ts';
+import { idOf } from '#operations/updates/places.ts';
+import { answerNamed, readSourceSheet } from '#operations/updates/source-sheet.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { defineTask, parseInput } from '../task.ts';
 import type { Warning } from '../warning.ts';
 import { addSource, newSourceOf } from './add-source.ts';

@@ -1,7 +1,7 @@
 // Publishes and pushes to every website and index that the store remembers.
 import * as z from 'zod';
-import { lockUpdates } from '../../updates/lock.ts';
-import { type PlaceHooks, updateEachOutput } from '../../updates/outputs.ts';
+import { lockUpdates } from '#operations/updates/lock.ts';
+import { type PlaceHooks, updateEachOutput } from '#operations/updates/outputs.ts';
 import { type Call, defineTask } from '../task.ts';
 
 export const updateOutputs = defineTask({

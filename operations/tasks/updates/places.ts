@@ -2,15 +2,23 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { isInside, realPath } from '../../../pipeline/local-paths.ts';
-import { endTakeDown, readTakeDowns } from '../../../pipeline/store/edits/take-downs.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { type ListedPlace, listedPlace, type Place } from '../../../schemas/updates.ts';
-import { keyOf } from '../../../sources/earlier-downloads.ts';
-import { readSources } from '../../updates/answers/migration.ts';
-import { readUpdates } from '../../updates/history.ts';
-import { changePlace, forgetPlace, homeOf, idOf, isPaused, readPlaces, rememberPlace } from '../../updates/places.ts';
+import { readSources } from '#operations/updates/answers/migration.ts';
+import { readUpdates } from '#operations/updates/history.ts';
+import {
+  changePlace,
+  forgetPlace,
+  homeOf,
+  idOf,
+  isPaused,
+  readPlaces,
+  rememberPlace,
+} from '#operations/updates/places.ts';
+import { endTakeDown, readTakeDowns } from '#pipeline/store/edits/take-downs.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isInside, realPath } from '#pipeline/system/local-paths.ts';
+import { type ListedPlace, listedPlace, type Place } from '#schemas/updates.ts';
+import { keyOf } from '#sources/earlier-downloads.ts';
 import { NotFound } from '../not-found.ts';
 import { defineTask } from '../task.ts';
 

@@ -1,12 +1,12 @@
 // Finds the latest meeting of each source, and the sources that have fallen silent.
 import * as z from 'zod';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { Place, SourceMeeting } from '../../../schemas/updates.ts';
-import { earlierDownloads, keyOf } from '../../../sources/earlier-downloads.ts';
-import { sourcesInOrder } from '../../updates/hosts.ts';
-import { readPlaces } from '../../updates/places.ts';
-import { isSilent } from '../../updates/silence.ts';
-import { filesOfSources, isFrom } from '../../updates/sources.ts';
+import { sourcesInOrder } from '#operations/updates/hosts.ts';
+import { readPlaces } from '#operations/updates/places.ts';
+import { isSilent } from '#operations/updates/silence.ts';
+import { filesOfSources, isFrom } from '#operations/updates/sources.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Place, SourceMeeting } from '#schemas/updates.ts';
+import { earlierDownloads, keyOf } from '#sources/earlier-downloads.ts';
 import { defineTask } from '../task.ts';
 
 const daysOfFiles = `SELECT d.file_id AS file, h.date FROM held_meetings h JOIN meetings m ON m.meeting_key = h.id

@@ -1,19 +1,19 @@
 // Imports what is new at each remembered source, and publishes and pushes before and after that. See docs/updating.md.
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { openSharedPool } from '../../../pipeline/intake/local/pools.ts';
-import type { WorkerPool } from '../../../pipeline/workers/pool.ts';
-import type { Place, PlaceResult } from '../../../schemas/updates.ts';
-import type { TaskContext } from '../../archive/context.ts';
-import { noteUpdate, readUpdates } from '../../updates/history.ts';
-import { hostOf, joinedProgress, mapByHost, type ProgressHooks, sourcesInOrder } from '../../updates/hosts.ts';
-import { lockUpdates } from '../../updates/lock.ts';
-import { OutputWriter } from '../../updates/output-writer.ts';
-import type { PlaceHooks } from '../../updates/outputs.ts';
-import { isPaused, readPlaces } from '../../updates/places.ts';
-import { failedWith, pausedResult, saveResult } from '../../updates/results.ts';
-import { news } from '../news/news.ts';
+import type { TaskContext } from '#operations/archive/context.ts';
+import { noteUpdate, readUpdates } from '#operations/updates/history.ts';
+import { hostOf, joinedProgress, mapByHost, type ProgressHooks, sourcesInOrder } from '#operations/updates/hosts.ts';
+import { lockUpdates } from '#operations/updates/lock.ts';
+import { OutputWriter } from '#operations/updates/output-writer.ts';
+import type { PlaceHooks } from '#operations/updates/outputs.ts';
+import { isPaused, readPlaces } from '#operations/updates/places.ts';
+import { failedWith, pausedResult, saveResult } from '#operations/updates/results.ts';
+import { openSharedPool } from '#pipeline/jobs/intake/local/pools.ts';
+import type { WorkerPool } from '#pipeline/jobs/workers/pool.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Place, PlaceResult } from '#schemas/updates.ts';
+import { news } from '../news.ts';
 import { importFiles } from '../process/import.ts';
 import { type Call, defineTask, parseInput } from '../task.ts';
 
@@ -124,6 +124,6 @@ async function openPool(
 ): Promise<WorkerPool> {
   const local = openSharedPool(address, jobs, signal);
   if (redis === undefined) return local;
-  const { openQueuePool } = await import('../../../pipeline/intake/local/queue-pool.ts');
+  const { openQueuePool } = await import('#pipeline/jobs/intake/local/queue-pool.ts');
   return openQueuePool(new URL(redis), store, local, signal);
 }

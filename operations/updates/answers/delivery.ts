@@ -1,16 +1,17 @@
 // Gives each file of an import or an update its publication answer. See docs/publishing.md#which-answer-a-file-gets.
-import type { InputFile } from '../../../pipeline/intake/files/input-files.ts';
-import { defaultAnswer } from '../../../pipeline/intake/publication-answer.ts';
+
+import type { Warning } from '#operations/tasks/warning.ts';
+import type { InputFile } from '#pipeline/jobs/intake/files/input-files.ts';
+import { defaultAnswer } from '#pipeline/jobs/intake/publication-answer.ts';
 import {
   answerAfter,
   answerHistory,
   changeAnswer,
   type GivenAnswer,
-} from '../../../pipeline/store/edits/publication-answers.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { PublicationAnswer, StricterFile } from '../../../schemas/edits/publication-answer.ts';
-import type { Place } from '../../../schemas/updates.ts';
-import type { Warning } from '../../tasks/warning.ts';
+} from '#pipeline/store/edits/publication-answers.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { PublicationAnswer, StricterFile } from '#schemas/edits/publication-answer.ts';
+import type { Place } from '#schemas/updates.ts';
 import { changePlace, forgetPlace, idOf, isPaused, losesFindingAid } from '../places.ts';
 import { isLocalPath, sourceAt } from '../sources.ts';
 import { readSources } from './migration.ts';

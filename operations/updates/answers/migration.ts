@@ -1,7 +1,7 @@
 // Reads the sources of a store, and first converts those of 0.18.0, so that no command can miss their restrictions.
-import { readBodyAnswers } from '../../../pipeline/store/edits/publication-answers.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { isSource, type Place } from '../../../schemas/updates.ts';
+import { readBodyAnswers } from '#pipeline/store/edits/publication-answers.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { isSource, type Place } from '#schemas/updates.ts';
 import { changePlace, readPlaces } from '../places.ts';
 import { around, isStricter, resolved, strictestOf } from './nesting.ts';
 import { addSubfolder, restrictSource, setWaiting } from './restrict.ts';

@@ -1,7 +1,7 @@
 // Compares publication answers, and tells which sources lie around a file.
 import path from 'node:path';
-import type { GivenAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
-import type { Place } from '../../../schemas/updates.ts';
+import type { GivenAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import type { Place } from '#schemas/updates.ts';
 import { isLocalPath } from '../sources.ts';
 
 const openFirst: readonly GivenAnswer[] = ['already-public', 'by-wording', 'none', 'needs-approval'];

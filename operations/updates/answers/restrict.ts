@@ -1,9 +1,9 @@
 // Changes what the new files of sources get when stored files get an answer. Only an import opens a whole source.
 import { existsSync, statSync } from 'node:fs';
-import type { GivenAnswer } from '../../../pipeline/store/edits/publication-answers.ts';
-import { markFormat9 } from '../../../pipeline/store/objects/format.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { Place } from '../../../schemas/updates.ts';
+import type { GivenAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import { markFormat9 } from '#pipeline/store/objects/format.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Place } from '#schemas/updates.ts';
 import { changePlace, forgetPlace, idOf, rememberPlace } from '../places.ts';
 import { filesOfSources, isLocalPath } from '../sources.ts';
 import { around, contains, isStricter, isSubfolder, resolved, sitesOf, strictestOf } from './nesting.ts';

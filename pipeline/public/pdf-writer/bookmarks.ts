@@ -1,9 +1,9 @@
 // Turns the items of a record into the bookmarks of a PDF (ISO 32000-1, 12.3.3).
 
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { transcriptionNote } from '../../formats/transcriptions/machine-label.ts';
-import { compose, type Matrix } from '../../pdf/matrix.ts';
-import { numbers, type PdfObjects, textString } from '../../pdf/writing/objects.ts';
+import { transcriptionNote } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
+import { compose, type Matrix } from '#pipeline/readers/pdf/matrix.ts';
+import { numbers, type PdfObjects, textString } from '#pipeline/readers/pdf/writing/objects.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export interface Bookmark {
   readonly title: string;

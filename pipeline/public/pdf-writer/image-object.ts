@@ -1,6 +1,6 @@
 // Adds a rendered page to a PDF as an image.
-import type { Bounds } from '../../pdf/matrix.ts';
-import { numbers, type PdfObjects } from '../../pdf/writing/objects.ts';
+import type { Bounds } from '#pipeline/readers/pdf/matrix.ts';
+import { numbers, type PdfObjects } from '#pipeline/readers/pdf/writing/objects.ts';
 import type { EncodedImage } from './messages.ts';
 import type { ImagePage } from './pdfa.ts';
 

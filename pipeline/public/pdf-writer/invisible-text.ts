@@ -1,11 +1,11 @@
 // Writes words as invisible text at their places on the page, for searching and copying.
-import { displayedBox } from '../../../extractors/layout/geometry/logical-pages.ts';
-import { quarterTurn } from '../../../extractors/layout/geometry/rotation.ts';
-import type { Layout, Line, PlacedWord } from '../../../extractors/layout/model.ts';
-import type { Box } from '../../../schemas/pages.ts';
-import { compose, identity, imageOf, type Matrix } from '../../pdf/matrix.ts';
-import { type GlyphlessFont, glyph } from '../../pdf/writing/glyphless-font.ts';
-import { numbers } from '../../pdf/writing/objects.ts';
+import { displayedBox } from '#extractors/layout/geometry/logical-pages.ts';
+import { quarterTurn } from '#extractors/layout/geometry/rotation.ts';
+import type { Layout, Line, PlacedWord } from '#extractors/layout/model.ts';
+import { compose, identity, imageOf, type Matrix } from '#pipeline/readers/pdf/matrix.ts';
+import { type GlyphlessFont, glyph } from '#pipeline/readers/pdf/writing/glyphless-font.ts';
+import { numbers } from '#pipeline/readers/pdf/writing/objects.ts';
+import type { Box } from '#schemas/pages.ts';
 
 export interface TextLine {
   /** Clockwise degrees on the displayed page. */

@@ -1,6 +1,6 @@
 // The messages between the sandboxed PDF writer and its parent. Positions are points on the displayed page.
 import * as z from 'zod';
-import type { Box, PageModel } from '../../../schemas/pages.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import type { TextLine } from './invisible-text.ts';
 import type { Description } from './pdfa.ts';
 

@@ -1,9 +1,15 @@
 // Writes a PDF/A-2b file from page images, with invisible text and bookmarks, one page at a time.
 import { buildPDFAMetadata, getDefaultSRGBProfile } from '@cantoo/pdf-lib';
-import type { Bounds, Matrix } from '../../pdf/matrix.ts';
-import { pageFrame } from '../../pdf/page/page-frame.ts';
-import { startFont } from '../../pdf/writing/glyphless-font.ts';
-import { addCompressed, numbers, type PdfObjects, startPdf, textString } from '../../pdf/writing/objects.ts';
+import type { Bounds, Matrix } from '#pipeline/readers/pdf/matrix.ts';
+import { pageFrame } from '#pipeline/readers/pdf/page/page-frame.ts';
+import { startFont } from '#pipeline/readers/pdf/writing/glyphless-font.ts';
+import {
+  addCompressed,
+  numbers,
+  type PdfObjects,
+  startPdf,
+  textString,
+} from '#pipeline/readers/pdf/writing/objects.ts';
 import { addOutline, type Bookmark, type PageTarget } from './bookmarks.ts';
 import { fontName, inverse, invisibleText, type TextLine } from './invisible-text.ts';
 

@@ -1,14 +1,14 @@
 // Writes the searchable PDF of a stored meeting: its original with the words of OCR or its transcription, and bookmarks. See docs/exports.md#searchable-pdfs.
 import { copyFile } from 'node:fs/promises';
 import * as z from 'zod';
-import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { Layout } from '../../../extractors/layout/model.ts';
-import type { LayerFinding, PageModel } from '../../../schemas/pages.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { MinutebookError } from '../../errors.ts';
-import { readMeeting } from '../../meeting-pages.ts';
-import type { Store } from '../../store/objects/store.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { LayerFinding, PageModel } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { readMeeting } from '../meeting-pages.ts';
 import { bookmarksOf, subjectOf, titleOf } from './bookmarks.ts';
 import { type Skew, textLineOf } from './invisible-text.ts';
 import type { LayerPage } from './messages.ts';

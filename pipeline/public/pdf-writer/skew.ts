@@ -1,7 +1,7 @@
 // Maps the boxes of OCR words, which are measured on the deskewed image, back to where the words are printed.
 import * as z from 'zod';
-import type { PageModel } from '../../../schemas/pages.ts';
-import { identity, type Matrix } from '../../pdf/matrix.ts';
+import { identity, type Matrix } from '#pipeline/readers/pdf/matrix.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import type { Skew } from './invisible-text.ts';
 import { type SkewedPart, skewedPart } from './messages.ts';
 import type { PdfWriter } from './writer.ts';

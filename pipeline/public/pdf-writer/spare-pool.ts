@@ -1,5 +1,5 @@
 // Keeps the processes of a closed PDF writer for the next one, since a new process takes half a second to start.
-import type { SandboxPool } from '../../processes/sandbox/sandbox-pool.ts';
+import type { SandboxPool } from '#pipeline/system/processes/sandbox/sandbox-pool.ts';
 
 const keptMilliseconds = 30_000;
 

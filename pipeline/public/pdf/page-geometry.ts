@@ -1,8 +1,8 @@
 // Measures words on a logical page as if its lines were level, and maps areas back to the displayed PDF page.
-import { displayedBox } from '../../../extractors/layout/geometry/logical-pages.ts';
-import { enclosing, type Layout, type PlacedWord } from '../../../extractors/layout/model.ts';
-import type { Box } from '../../../schemas/pages.ts';
-import { type Bounds, boxOf, identity } from '../../pdf/matrix.ts';
+import { displayedBox } from '#extractors/layout/geometry/logical-pages.ts';
+import { enclosing, type Layout, type PlacedWord } from '#extractors/layout/model.ts';
+import { type Bounds, boxOf, identity } from '#pipeline/readers/pdf/matrix.ts';
+import type { Box } from '#schemas/pages.ts';
 import type { Skew } from '../pdf-writer/invisible-text.ts';
 import type { Quad } from '../pdf-writer/messages.ts';
 

@@ -1,14 +1,14 @@
 // Plans the pages of a public PDF: what is shown, what is painted out, and which words form the text layer.
 
-import { boxesAlong } from '../../../extractors/annotations/scan-places.ts';
-import { pdfPageOf } from '../../../extractors/layout/geometry/logical-pages.ts';
-import type { FurnitureKind, Layout, Line, PlacedWord } from '../../../extractors/layout/model.ts';
-import type { OpenLines } from '../../../extractors/privacy/publication/open-lines.ts';
-import type { Box, LayerFinding, PageModel, Word } from '../../../schemas/pages.ts';
-import type { MaskedArea } from '../../../schemas/record.ts';
-import { median } from '../../formats/transcriptions/measure.ts';
-import { ocrLimits } from '../../limits.ts';
-import { type Bounds, identity, intersection } from '../../pdf/matrix.ts';
+import { boxesAlong } from '#extractors/annotations/scan-places.ts';
+import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
+import type { FurnitureKind, Layout, Line, PlacedWord } from '#extractors/layout/model.ts';
+import type { OpenLines } from '#extractors/privacy/publication/open-lines.ts';
+import { median } from '#pipeline/readers/formats/transcriptions/measure.ts';
+import { type Bounds, identity, intersection } from '#pipeline/readers/pdf/matrix.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
+import type { Box, LayerFinding, PageModel, Word } from '#schemas/pages.ts';
+import type { MaskedArea } from '#schemas/record.ts';
 import { type Skew, type TextLine, textLineOf } from '../pdf-writer/invisible-text.ts';
 import type { PageShape, Quad, Redactions, Scan, ScanLine } from '../pdf-writer/messages.ts';
 import { cornersOf, geometryOf, lineQuads } from './page-geometry.ts';

@@ -1,8 +1,8 @@
 // Describes the lines of a scanned page to the renderer, which compares them with the ink.
-import { picturesOf } from '../../../extractors/judgement/pictures.ts';
-import { judgementThresholds } from '../../../extractors/judgement/thresholds.ts';
-import type { Line, PlacedWord } from '../../../extractors/layout/model.ts';
-import type { PageModel } from '../../../schemas/pages.ts';
+import { picturesOf } from '#extractors/judgement/pictures.ts';
+import { judgementThresholds } from '#extractors/judgement/thresholds.ts';
+import type { Line, PlacedWord } from '#extractors/layout/model.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import type { Quad, Scan, ScanLine } from '../pdf-writer/messages.ts';
 import type { PageGeometry } from './page-geometry.ts';
 

@@ -5,8 +5,8 @@
 //   4. Staff matter    ┐ a band: everything between two windows
 //   [photograph]       ┘
 //   5. Next meeting
-import type { Layout, Line } from '../../../extractors/layout/model.ts';
-import type { Bounds } from '../../pdf/matrix.ts';
+import type { Layout, Line } from '#extractors/layout/model.ts';
+import type { Bounds } from '#pipeline/readers/pdf/matrix.ts';
 import type { PageGeometry } from './page-geometry.ts';
 
 export interface PageText {

@@ -1,5 +1,5 @@
 // Tells a failure that follows a saved edit from one that lost it, so that nobody makes the edit again.
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export class FailedAfterSaving extends MinutebookError {
   constructor(cause: MinutebookError) {

@@ -5,11 +5,11 @@
 
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { textKey } from '../../../extractors/annotations/quotes.ts';
-import { type ArchiveMask, archiveMask } from '../../../schemas/edits/masks.ts';
-import { MinutebookError } from '../../errors.ts';
-import { isPlaceholder } from '../../local-paths.ts';
-import { orCorruption } from '../../system-errors.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isPlaceholder } from '#pipeline/system/local-paths.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { type ArchiveMask, archiveMask } from '#schemas/edits/masks.ts';
 import { markArchiveMasks } from '../objects/format.ts';
 import { parseStored } from '../objects/json.ts';
 import type { Store } from '../objects/store.ts';

@@ -1,8 +1,8 @@
 // Checks the format of a stored correction when it is read.
 import * as z from 'zod';
-import { correction, latestCorrectionVersion } from '../../../schemas/edits/correction.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { correction, latestCorrectionVersion } from '#schemas/edits/correction.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
 import { isNewer } from '../records/versions.ts';
 
 const versioned = z.object({ formatVersion: z.string() });

@@ -5,8 +5,8 @@
 //   publication/<id>/000002.undo
 //   publication/<id>/000001.for-body           of 0.18.0: that change was a rule for the whole body
 import * as z from 'zod';
-import { type AnswerChange, answerChange, type PublicationAnswer } from '../../../schemas/edits/publication-answer.ts';
-import { orCorruption } from '../../system-errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { type AnswerChange, answerChange, type PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { markByWording, markNeedsApproval } from '../objects/format.ts';
 import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';

@@ -1,7 +1,7 @@
 // The append-only sequence of a file's inputs: metadata, transcriptions, corrections, meeting boundaries and model answers.
 
-import { type DocumentInput, documentInput, type NewInput } from '../../../schemas/edits/input.ts';
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type DocumentInput, documentInput, type NewInput } from '#schemas/edits/input.ts';
 import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';

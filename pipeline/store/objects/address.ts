@@ -1,6 +1,6 @@
 // Opens the store at an address and checks its format.
 
-import { demandS3 } from '../../config/services.ts';
+import { demandS3 } from '#pipeline/system/config/services.ts';
 import { openFolderStore } from './folder.ts';
 import { checkFormat } from './format.ts';
 import { openNullStore } from './null.ts';

@@ -3,7 +3,7 @@ import { buffer, text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGunzip, createGzip } from 'node:zlib';
 import type * as z from 'zod';
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { Store } from './store.ts';
 
 /**

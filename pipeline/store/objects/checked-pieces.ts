@@ -1,6 +1,6 @@
 // Pieces of an object into the same pieces, with the certainty that they are the bytes that were written.
 import { createHash } from 'node:crypto';
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { partsOfKey } from './keys.ts';
 
 /** What the bytes of an object must give: a digest in hex. */

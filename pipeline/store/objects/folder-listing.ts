@@ -3,8 +3,8 @@
 import { readdirSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import path from 'node:path';
-import { isHidden, isPlaceholder, isSystemFile } from '../../local-paths.ts';
-import { errnoOf, storeFault } from '../../system-errors.ts';
+import { isHidden, isPlaceholder, isSystemFile } from '#pipeline/system/local-paths.ts';
+import { errnoOf, storeFault } from '#pipeline/system/system-errors.ts';
 import { checkKey, isKey, type KeyOptions } from './keys.ts';
 import { statUnlinked } from './links.ts';
 import { quickCall } from './quick-calls.ts';

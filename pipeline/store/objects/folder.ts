@@ -3,9 +3,9 @@
 import { constants, readFileSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { MinutebookError } from '../../errors.ts';
-import { ensureFolder } from '../../local-paths.ts';
-import { errnoOf, storeFault } from '../../system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { ensureFolder } from '#pipeline/system/local-paths.ts';
+import { errnoOf, storeFault } from '#pipeline/system/system-errors.ts';
 import { checkBytes, checkedPieces, checksumOfKey } from './checked-pieces.ts';
 import { listed } from './folder-listing.ts';
 import { type Incoming, openIncoming } from './incoming.ts';

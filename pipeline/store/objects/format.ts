@@ -1,6 +1,6 @@
 // The version of the store layout. A store has the format of its highest `format/<n>.json`, or format 1 if it has none.
-import { MinutebookError } from '../../errors.ts';
-import { isReadOnly } from '../../system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isReadOnly } from '#pipeline/system/system-errors.ts';
 import type { Store } from './store.ts';
 
 /**

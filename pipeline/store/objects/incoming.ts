@@ -3,8 +3,8 @@
 import { randomUUID } from 'node:crypto';
 import { type FileHandle, mkdir, open, readdir, rm, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { errnoOf, isReadOnly, storeFault } from '../../system-errors.ts';
-import { host, isRunning } from '../../temporary-folders.ts';
+import { errnoOf, isReadOnly, storeFault } from '#pipeline/system/system-errors.ts';
+import { host, isRunning } from '#pipeline/system/temporary-folders.ts';
 import type { Body } from './store.ts';
 
 /** Not a name that `keys.ts` allows, so no object can ever lie in it. */

@@ -1,6 +1,6 @@
 // Parses and validates JSON that was read from a store.
 import type * as z from 'zod';
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 /** Throws `store_corrupt` if the bytes do not match the schema. Records and failures go through the repository. */
 export function parseStored<Content>(schema: z.ZodType<Content>, bytes: Uint8Array, name: string): Content {

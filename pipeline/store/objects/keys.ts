@@ -1,7 +1,7 @@
 // Names of objects: made of content hash and version, never of a path or a person's file name.
 
-import { MinutebookError } from '../../errors.ts';
-import { isPlaceholder } from '../../local-paths.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isPlaceholder } from '#pipeline/system/local-paths.ts';
 
 /** A SHA-256 in hex: the identity of a document. */
 const idPattern = /^[0-9a-f]{64}$/;

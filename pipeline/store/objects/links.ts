@@ -1,8 +1,8 @@
 // Paths into what lies there, with the certainty that no symbolic link leads elsewhere.
 import { lstatSync, type Stats } from 'node:fs';
 import { lstat } from 'node:fs/promises';
-import { MinutebookError } from '../../errors.ts';
-import { errnoOf } from '../../system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 import { quickCall } from './quick-calls.ts';
 
 /** What lies at a path, or null for nothing. Rejects with `store_unavailable` if it is a symbolic link. */

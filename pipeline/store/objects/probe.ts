@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { access, mkdtemp, open, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { noConditionalWrites, storeFault } from '../../system-errors.ts';
+import { noConditionalWrites, storeFault } from '#pipeline/system/system-errors.ts';
 import { keys } from './keys.ts';
 import type { Store } from './store.ts';
 

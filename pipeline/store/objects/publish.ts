@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { link, mkdir, readdir, rename, rm, rmdir, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { errnoOf } from '../../system-errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 import { statUnlinked } from './links.ts';
 
 /** How `link` fails where there are no hard links (FAT, exFAT, many network shares). Windows reports EISDIR. */

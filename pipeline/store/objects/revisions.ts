@@ -2,7 +2,7 @@
 //
 //   <prefix>000000001.json
 import type * as z from 'zod';
-import { orCorruption } from '../../system-errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { parseStored } from './json.ts';
 import type { Store } from './store.ts';
 

@@ -4,7 +4,7 @@ import { createReadStream } from 'node:fs';
 import { mkdtemp, open, rm } from 'node:fs/promises';
 import path from 'node:path';
 import type { Readable } from 'node:stream';
-import { temporaryPrefix } from '../../temporary-folders.ts';
+import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
 
 /** A body that can be sent as often as it takes. */
 export interface Spooled {

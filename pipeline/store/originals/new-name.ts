@@ -1,6 +1,6 @@
 // Stores the new name of a file that was renamed or moved. It is an input, because the file's records must follow.
 import * as z from 'zod';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
 import { appendInput } from '../edits/repository.ts';
 import { markNewNames } from '../objects/format.ts';
 import type { Store } from '../objects/store.ts';

@@ -2,8 +2,8 @@
 
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
-import { MinutebookError } from '../../errors.ts';
-import { errnoOf } from '../../system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 

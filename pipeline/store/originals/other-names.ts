@@ -1,7 +1,7 @@
 // Keeps the further names under which the same bytes were delivered. A record has only the first.
 import { hash } from 'node:crypto';
 import * as z from 'zod';
-import { orCorruption } from '../../system-errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { parseStored } from '../objects/json.ts';
 import { keys, partsOfKey } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';

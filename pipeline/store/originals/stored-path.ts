@@ -1,7 +1,7 @@
 // Stores the relative path that a file was first imported from, so that every later record of it has the same one.
 import * as z from 'zod';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import { orCorruption } from '../../system-errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
 import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';

@@ -6,7 +6,7 @@
 import { hash } from 'node:crypto';
 import PQueue from 'p-queue';
 import * as z from 'zod';
-import { orCorruption } from '../../system-errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { parseStored } from '../objects/json.ts';
 import type { Store } from '../objects/store.ts';
 import { type LoggedArrival, loggedArrivals } from './logged-arrivals.ts';

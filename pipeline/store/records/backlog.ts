@@ -1,6 +1,6 @@
 // Selects the stored documents that a server or worker processes without being asked.
 
-import { orCorruption } from '../../system-errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import type { Store } from '../objects/store.ts';
 import { appendRequest } from './history.ts';
 import { currentResult, type DocumentState, listDocuments } from './repository.ts';

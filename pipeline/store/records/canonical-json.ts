@@ -1,6 +1,6 @@
 // Serialises a record or failure canonically: keys in schema order, two-space indent, final newline.
 import type * as z from 'zod';
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 /**
  * Validates and serialises a value. The output does not depend on the order in which its keys were set, because zod

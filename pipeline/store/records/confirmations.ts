@@ -1,11 +1,11 @@
 // Migrates a record to schema 1.8.0, which stores who confirmed a field. Earlier ones only show traces of that.
 
-import { confirmedByReview, mapFacts } from '../../../extractors/assemble/confirmations.ts';
-import { isLeftOutside } from '../../../extractors/assemble/details/amounts/places.ts';
-import { type Confirmable, mainFields, withConfirmed } from '../../../schemas/confirmation.ts';
-import { isDoubtful, modelAmountRule } from '../../../schemas/decision.ts';
-import type { Evidence } from '../../../schemas/evidence.ts';
-import type { Amount, Decision, Item, Meeting, MinutesRecord } from '../../../schemas/record.ts';
+import { confirmedByReview, mapFacts } from '#extractors/assemble/confirmations.ts';
+import { isLeftOutside } from '#extractors/assemble/details/amounts/places.ts';
+import { type Confirmable, mainFields, withConfirmed } from '#schemas/confirmation.ts';
+import { isDoubtful, modelAmountRule } from '#schemas/decision.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Amount, Decision, Item, Meeting, MinutesRecord } from '#schemas/record.ts';
 
 interface Traced extends Confirmable {
   readonly evidence?: readonly Evidence[] | undefined;

@@ -1,6 +1,6 @@
 // Hashes the content of a record, ignoring the versions and the options that produced it.
 import { hash } from 'node:crypto';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** Change journals store this hash, so its definition must not change. Records are written in one key order. */
 export function recordHash(record: Pick<MinutesRecord, 'extraction'>): string {

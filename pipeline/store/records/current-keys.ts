@@ -1,6 +1,6 @@
 // Keeps `current/<id>.json`, which tells a reader of the store alone what `current.ts` has decided.
 // It is derived, and minutebook itself never follows it.
-import { orCorruption } from '../../system-errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { type DocumentState, documentState, documentsOfFile, listDocuments, listedMeetings } from './repository.ts';

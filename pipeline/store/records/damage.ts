@@ -1,5 +1,5 @@
 // Finds what a sync program or an incomplete restore has done to the history of a file. Listings are enough for that.
-import { isPlaceholder } from '../../local-paths.ts';
+import { isPlaceholder } from '#pipeline/system/local-paths.ts';
 import { keys } from '../objects/keys.ts';
 import type { StoredObject } from '../objects/store.ts';
 import { inputNumber, padded, parseManifest } from './history.ts';

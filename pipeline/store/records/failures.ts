@@ -1,8 +1,9 @@
 // Builds and stores the failure of a document.
-import { type Failure, failure } from '../../../schemas/failure.ts';
-import type { Build } from '../../config/build.ts';
-import { errorTable } from '../../errors.ts';
-import type { Fault } from '../../faults.ts';
+
+import type { Build } from '#pipeline/system/config/build.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import type { Fault } from '#pipeline/system/faults.ts';
+import { type Failure, failure } from '#schemas/failure.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import type { Original } from '../originals/original.ts';

@@ -3,7 +3,7 @@
 // It is written after the records that it lists, so all of them become current at once. A file with one meeting and no
 // inputs needs none.
 import * as z from 'zod';
-import { meetingRange } from '../../../schemas/edits/input.ts';
+import { meetingRange } from '#schemas/edits/input.ts';
 import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';

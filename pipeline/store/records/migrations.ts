@@ -1,9 +1,9 @@
 // Parses records and failures of any released schema version into the current one.
 
 import * as z from 'zod';
-import { type Failure, failure } from '../../../schemas/failure.ts';
-import { type MinutesRecord, minutesRecord, schemaVersion } from '../../../schemas/record.ts';
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type Failure, failure } from '#schemas/failure.ts';
+import { type MinutesRecord, minutesRecord, schemaVersion } from '#schemas/record.ts';
 import { parseStored } from '../objects/json.ts';
 import { withStoredConfirmations } from './confirmations.ts';
 import { isNewer } from './versions.ts';

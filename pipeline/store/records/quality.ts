@@ -1,9 +1,9 @@
 // Summarises the grades and failures of documents, for the report of a run and the status of a store.
 
-import type { ErrorCode } from '../../../schemas/failure.ts';
-import type { Grade } from '../../../schemas/record.ts';
-import { errorTable } from '../../errors.ts';
-import type { Fault } from '../../faults.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
+import type { Fault } from '#pipeline/system/faults.ts';
+import type { ErrorCode } from '#schemas/failure.ts';
+import type { Grade } from '#schemas/record.ts';
 import type { Summary } from './summary.ts';
 
 /** Documents worth a look that a report names; the rest is a matter of `status` and `failures`. */

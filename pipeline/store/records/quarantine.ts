@@ -1,6 +1,6 @@
 // Moves damaged objects to `quarantine/`, which frees their keys without discarding their bytes.
 import { randomBytes } from 'node:crypto';
-import { isCorruption, orCorruption } from '../../system-errors.ts';
+import { isCorruption, orCorruption } from '#pipeline/system/system-errors.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import type { RecordRef } from './current.ts';

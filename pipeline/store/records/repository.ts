@@ -1,10 +1,10 @@
 // The record repository: finds the current result of each document, verifies its checksum and migrates it on read.
 
 import { hash } from 'node:crypto';
-import type { Failure } from '../../../schemas/failure.ts';
-import { type MinutesRecord, minutesRecord } from '../../../schemas/record.ts';
-import { MinutebookError } from '../../errors.ts';
-import { orCorruption } from '../../system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { Failure } from '#schemas/failure.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { canonicalJson } from './canonical-json.ts';

@@ -1,6 +1,7 @@
 // Registers a user's request for a version of a document, and reports whether that version already has a result.
-import type { Failure } from '../../../schemas/failure.ts';
-import { ignoreReadOnly } from '../../system-errors.ts';
+
+import { ignoreReadOnly } from '#pipeline/system/system-errors.ts';
+import type { Failure } from '#schemas/failure.ts';
 import type { Store } from '../objects/store.ts';
 import { updateCurrentKeys } from './current-keys.ts';
 import { appendRequest } from './history.ts';

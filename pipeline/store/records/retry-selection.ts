@@ -1,8 +1,8 @@
 // Selects the documents that `retry` processes.
 
-import { isTransientPageFailure } from '../../../extractors/validation/page-checks.ts';
-import type { ErrorCode } from '../../../schemas/failure.ts';
-import { orCorruption } from '../../system-errors.ts';
+import { isTransientPageFailure } from '#extractors/validation/page-checks.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { ErrorCode } from '#schemas/failure.ts';
 import type { Store } from '../objects/store.ts';
 import { documentDescriber, type StoredDocument } from './backlog.ts';
 import { type DocumentState, listDocuments, type RecordRef, readFailure, readRecord } from './repository.ts';

@@ -1,9 +1,9 @@
 // The NDJSON log of a run. Paths, times, durations and worker ids are kept here and never in a record.
 import { randomBytes } from 'node:crypto';
 import * as z from 'zod';
-import { errorCode } from '../../../schemas/failure.ts';
-import { rejectionReason } from '../../../schemas/rejection.ts';
-import { returnedFile } from '../../../schemas/returned-file.ts';
+import { errorCode } from '#schemas/failure.ts';
+import { rejectionReason } from '#schemas/rejection.ts';
+import { returnedFile } from '#schemas/returned-file.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { summary } from './summary.ts';

@@ -1,8 +1,8 @@
 // Counts the documents of a store by status: read, partly read, failed or unfinished.
 
-import type { Failure } from '../../../schemas/failure.ts';
-import type { MinutebookError } from '../../errors.ts';
-import { orCorruption } from '../../system-errors.ts';
+import type { MinutebookError } from '#pipeline/system/errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { Failure } from '#schemas/failure.ts';
 import type { Store } from '../objects/store.ts';
 import { readStoredPath } from '../originals/stored-path.ts';
 import {

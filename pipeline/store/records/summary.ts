@@ -1,8 +1,8 @@
 // Summarises the quality of a record for reports and run logs.
 import * as z from 'zod';
-import { type IssueCode, issueCode } from '../../../schemas/codes.ts';
-import { isReadPaper } from '../../../schemas/papers.ts';
-import { appliedProfile, grade, type MinutesRecord } from '../../../schemas/record.ts';
+import { type IssueCode, issueCode } from '#schemas/codes.ts';
+import { isReadPaper } from '#schemas/papers.ts';
+import { appliedProfile, grade, type MinutesRecord } from '#schemas/record.ts';
 
 export const summary = z.strictObject({
   /** `partly-read`: a record was made, but not from all pages. */

@@ -1,8 +1,8 @@
 // Checks that a stored record is intact, and finds files that do not belong among the originals and records.
 
-import { MinutebookError } from '../../errors.ts';
-import { isPlaceholder } from '../../local-paths.ts';
-import { orCorruption } from '../../system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isPlaceholder } from '#pipeline/system/local-paths.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { keys, partsOfKey } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { damageTexts } from './damage.ts';

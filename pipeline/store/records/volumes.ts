@@ -1,5 +1,5 @@
 // Resolves the later meetings of a file from the state and the manifests of that file.
-import { orCorruption } from '../../system-errors.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import type { Store } from '../objects/store.ts';
 import { type DocumentState, resolveVariants } from './current.ts';
 import { readMeetings } from './manifest.ts';

@@ -1,7 +1,7 @@
 // Stores a record with its text and checksum. A second run that produces different bytes is an error, not an overwrite.
 import { hash } from 'node:crypto';
-import { type MinutesRecord, minutesRecord } from '../../../schemas/record.ts';
-import { MinutebookError } from '../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { canonicalJson } from './canonical-json.ts';

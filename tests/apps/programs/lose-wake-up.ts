@@ -1,4 +1,4 @@
-// Preloaded into a command and its workers: imitates the fault of glibc that pipeline/thread-pool.ts describes.
+// Preloaded into a command and its workers: imitates the fault of glibc that pipeline/system/thread-pool.ts describes.
 // One request waits for a later one. The program's name is then appended to the file in WOKEN_PROGRAMS.
 import { createHook } from 'node:async_hooks';
 import fs from 'node:fs';

@@ -1,11 +1,11 @@
 // In Chromium: from an agenda system to a website, and on to its next meetings.
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { serveReview } from '../../../apps/server/review.ts';
-import { defaultConfiguration as configuration } from '../../../pipeline/config/configuration.ts';
-import { everyText } from '../../exports/site/publishing.ts';
-import { clerkIn } from '../../operations/updates/clerk.ts';
-import { danishMeetings, plainPdf, startFirstAgenda } from '../../servers/firstagenda.ts';
+import { serveReview } from '#apps/server/review.ts';
+import { defaultConfiguration as configuration } from '#pipeline/system/config/configuration.ts';
+import { everyText } from '#tests/exports/site/publishing.ts';
+import { clerkIn } from '#tests/operations/updates/clerk.ts';
+import { danishMeetings, plainPdf, startFirstAgenda } from '#tests/servers/firstagenda.ts';
 import { axeFindings, goTo, launchBrowser, openTab } from './browser.ts';
 
 it('gets from FirstAgenda to a website, which an update gives a new meeting and the minutes of an agenda', async () => {

@@ -1,10 +1,10 @@
 // In Chromium: a question on the Search page, and its citations. The tests build on each other.
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { awarded, calling, hidden, roofScript, stating, writeMinutes } from '../../assist/asking.ts';
-import { answerTo } from '../../assist/samples.ts';
-import { scratchFolder } from '../../scratch.ts';
-import { completion, type Scripted, startScriptedModel } from '../../servers/model.ts';
+import { awarded, calling, hidden, roofScript, stating, writeMinutes } from '#tests/assist/asking.ts';
+import { answerTo } from '#tests/assist/samples.ts';
+import { scratchFolder } from '#tests/scratch.ts';
+import { completion, type Scripted, startScriptedModel } from '#tests/servers/model.ts';
 import { minutebook } from '../command.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { bodyNames } from '../../../apps/review/ui/body-names.ts';
+import { bodyNames } from '#apps/review/ui/body-names.ts';
 
 it.each([
   ['PARISH COUNCIL', 'The Elm Parish Council', ['PARISH COUNCIL', 'The Elm Parish Council']],

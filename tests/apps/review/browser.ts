@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import axe from 'axe-core';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
-import { type ReviewServer, serveReview } from '../../../apps/server/review.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { bundleApp } from '../../../scripts/bundle-app.ts';
+import { type ReviewServer, serveReview } from '#apps/server/review.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { bundleApp } from '#scripts/bundle-app.ts';
 
 /** What `minutebook review` starts, in this process. */
 export function startReview(store: string): Promise<ReviewServer> {

@@ -5,9 +5,9 @@ import path from 'node:path';
 import { unzipSync } from 'fflate';
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it, vi } from 'vitest';
-import { temporaryKey } from '../../../apps/server/access-keys.ts';
-import { serve } from '../../../apps/server/serve.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
+import { temporaryKey } from '#apps/server/access-keys.ts';
+import { serve } from '#apps/server/serve.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 import { upload } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';
 

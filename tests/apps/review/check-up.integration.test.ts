@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import type { Doubt } from '../../../catalogue/check-up/schema.ts';
-import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
+import type { Doubt } from '#catalogue/check-up/schema.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview, type Tab } from './browser.ts';
 

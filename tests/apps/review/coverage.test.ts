@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { coverageOf, yearColumns } from '../../../apps/review/meetings/coverage.ts';
+import { coverageOf, yearColumns } from '#apps/review/meetings/coverage.ts';
 
 it('gives empty years a column each, and a long run of them one together', () => {
   const labels = yearColumns([{ 1920: 1, 2020: 4, none: 2 }, { 2023: 1 }]).map(({ label }) => label);

@@ -1,7 +1,7 @@
 // The sums that people type into a filter, and the periods of the chart.
 import { expect, it } from 'vitest';
-import { periodsOf } from '../../../apps/review/decisions/periods.ts';
-import { typedSum } from '../../../apps/review/decisions/typed-sum.ts';
+import { periodsOf } from '#apps/review/decisions/periods.ts';
+import { typedSum } from '#apps/review/decisions/typed-sum.ts';
 
 it.each([
   ['$100,000', '100000'],

@@ -1,11 +1,11 @@
 // A page that lags behind an edit, in Chromium.
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { openLocked } from '../../../catalogue/database.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { board, meeting } from '../../catalogue/club.ts';
-import { keep } from '../../catalogue/invented.ts';
-import { newFolder } from '../../upgrade/frozen-store.ts';
+import { openLocked } from '#catalogue/database.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { board, meeting } from '#tests/catalogue/club.ts';
+import { keep } from '#tests/catalogue/invented.ts';
+import { newFolder } from '#tests/upgrade/frozen-store.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('says that the lists lag behind an edit, and refreshes them by itself', async () => {

@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { openLearner } from '../../../learning/store/learner.ts';
-import { readExamples } from '../../../learning/store/stored-examples.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { granted, missed, parishMinutes } from '../../operations/parish.ts';
-import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
+import { openLearner } from '#learning/store/learner.ts';
+import { readExamples } from '#learning/store/stored-examples.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { granted, missed, parishMinutes } from '#tests/operations/parish.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 import { correct, openDocument, press, recordOf, upload } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 import { textPdf } from './document/pdfs.ts';
 

@@ -1,10 +1,10 @@
 // In Chromium: a run of the model changes only the meetings that it read, and Undo restores every fact.
 import { afterAll, expect, it } from 'vitest';
-import { serveReview } from '../../../apps/server/review.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { answerTo, decisionsOf, factsOf, minutes, missed, settings } from '../../assist/samples.ts';
-import { scratchFolder } from '../../scratch.ts';
-import { completion, type Scripted, startScriptedModel } from '../../servers/model.ts';
+import { serveReview } from '#apps/server/review.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { answerTo, decisionsOf, factsOf, minutes, missed, settings } from '#tests/assist/samples.ts';
+import { scratchFolder } from '#tests/scratch.ts';
+import { completion, type Scripted, startScriptedModel } from '#tests/servers/model.ts';
 import { axeFindings, goTo, launchBrowser, openTab } from './browser.ts';
 import { recordOf, upload } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';

@@ -1,6 +1,6 @@
 // A user follows a search in the app, and finds its new hit on the start page.
 import { expect, it } from 'vitest';
-import { openOffice, pdfOf } from '../../operations/revisions.ts';
+import { openOffice, pdfOf } from '#tests/operations/revisions.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 import { upload } from './document/driver.ts';
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { scratchFolder } from '../../scratch.ts';
+import { scratchFolder } from '#tests/scratch.ts';
 import { minutebook } from '../command.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 import { typeAt } from './document/driver.ts';

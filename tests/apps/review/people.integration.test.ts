@@ -1,10 +1,10 @@
 // The list of people and a person's timeline in Chromium.
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { testFolder } from '../../catalogue/archive.ts';
-import { board, type Listed, meeting, months, strangers, surnames } from '../../catalogue/club.ts';
-import { keep } from '../../catalogue/invented.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { testFolder } from '#tests/catalogue/archive.ts';
+import { board, type Listed, meeting, months, strangers, surnames } from '#tests/catalogue/club.ts';
+import { keep } from '#tests/catalogue/invented.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('sorts people by office, term and attendance, and keeps the order in the address', async () => {

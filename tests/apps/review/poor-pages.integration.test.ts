@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { wornMinutes } from '../../../fixtures/worn-minutes.ts';
-import { markedPlaces } from '../../../pipeline/public/markers.ts';
-import { testModels } from '../../pipeline/ocr/paddle/test-models.ts';
-import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
-import { changeCachedOcr, readWorn, scrambled } from '../../upgrade/worn-scan.ts';
+import { wornMinutes } from '#fixtures/worn-minutes.ts';
+import { markedPlaces } from '#pipeline/public/markers.ts';
+import { testModels } from '#tests/pipeline/ocr/paddle/test-models.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
+import { changeCachedOcr, readWorn, scrambled } from '#tests/upgrade/worn-scan.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 /** A store whose cached OCR has misread most long words of page 2, and has read "Boris" through a marker. */

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 

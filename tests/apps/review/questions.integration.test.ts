@@ -3,7 +3,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { importTown } from '../../catalogue/town.ts';
+import { importTown } from '#tests/catalogue/town.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('leads from a typing error to a case, a person and the pending matters', async () => {

@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { officeMinutes } from '../../operations/parish.ts';
-import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
+import { officeMinutes } from '#tests/operations/parish.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 import { openDocument, press, recordOf, typeAt } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { hostSite } from '#tests/exports/site/web-host.ts';
+import { scratchFolder } from '#tests/scratch.ts';
 import { openArchive } from '../../../index.ts';
-import { hostSite } from '../../exports/site/web-host.ts';
-import { scratchFolder } from '../../scratch.ts';
 import { makePdf, minutebook } from '../command.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 

@@ -1,8 +1,8 @@
 // The review app's routes on an S3 store, from the upload of a volume to its removal.
 import fs from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { startS3 } from '../../servers/s3.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { startS3 } from '#tests/servers/s3.ts';
 import { makePdf, minutesLines } from '../command.ts';
 import { form, openSite } from '../server/site.ts';
 

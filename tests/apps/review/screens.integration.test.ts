@@ -1,7 +1,7 @@
 // Every screen of the app passes axe, and fits a laptop in English and a phone in Danish.
 import { afterAll, expect, it } from 'vitest';
-import { importTown } from '../../catalogue/town.ts';
-import { newFolder } from '../../upgrade/frozen-store.ts';
+import { importTown } from '#tests/catalogue/town.ts';
+import { newFolder } from '#tests/upgrade/frozen-store.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 
 const server = await startReview(await importTown(newFolder()));

@@ -2,11 +2,11 @@
 import fs from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { faultyMinutes } from '../../pipeline/ocr/ink/faulty-minutes.ts';
-import { startHub } from '../../pipeline/ocr/paddle/mock-hub.ts';
-import { testModels } from '../../pipeline/ocr/paddle/test-models.ts';
-import { scratchFolder } from '../../scratch.ts';
-import { readWorn } from '../../upgrade/worn-scan.ts';
+import { faultyMinutes } from '#tests/pipeline/ocr/ink/faulty-minutes.ts';
+import { startHub } from '#tests/pipeline/ocr/paddle/mock-hub.ts';
+import { testModels } from '#tests/pipeline/ocr/paddle/test-models.ts';
+import { scratchFolder } from '#tests/scratch.ts';
+import { readWorn } from '#tests/upgrade/worn-scan.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('downloads the OCR models only when asked, and shows the progress, a failure and installed models', async () => {

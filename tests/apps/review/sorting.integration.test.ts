@@ -2,7 +2,7 @@
 import path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { newFolder } from '../../upgrade/frozen-store.ts';
+import { newFolder } from '#tests/upgrade/frozen-store.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 import { boardNames, writeDelivery } from './muddled-delivery.ts';
 

@@ -1,11 +1,11 @@
 // In Chromium: from a council's address to a published website that keeps itself current.
 import { expect, it } from 'vitest';
-import { serveReview } from '../../../apps/server/review.ts';
-import { defaultConfiguration as configuration } from '../../../pipeline/config/configuration.ts';
-import { everyText } from '../../exports/site/publishing.ts';
-import { pdfOf } from '../../operations/revisions.ts';
-import { clerkIn, meetings } from '../../operations/updates/clerk.ts';
-import { startCouncilSite } from '../../servers/council-site.ts';
+import { serveReview } from '#apps/server/review.ts';
+import { defaultConfiguration as configuration } from '#pipeline/system/config/configuration.ts';
+import { everyText } from '#tests/exports/site/publishing.ts';
+import { pdfOf } from '#tests/operations/revisions.ts';
+import { clerkIn, meetings } from '#tests/operations/updates/clerk.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
 import { axeFindings, goTo, launchBrowser, openTab } from './browser.ts';
 
 it('gets from an address to a published website without a terminal', async () => {

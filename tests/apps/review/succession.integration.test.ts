@@ -1,6 +1,6 @@
 // The app says what an upload has replaced and what did not carry over, and removes a meeting with its earlier version.
 import { expect, it } from 'vitest';
-import { openOffice, pdfOf } from '../../operations/revisions.ts';
+import { openOffice, pdfOf } from '#tests/operations/revisions.ts';
 import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('lets an uploaded revision take over', async () => {

@@ -1,11 +1,11 @@
 // In Chromium: the spending page keeps confirmed and unchecked sums apart, and its actions follow the chosen body.
 import fs from 'node:fs/promises';
 import { afterAll, expect, it } from 'vitest';
-import { serveReview } from '../../../apps/server/review.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { answerTo, pointerTo, settings } from '../../assist/samples.ts';
-import { scratchFolder } from '../../scratch.ts';
-import { completion, startScriptedModel } from '../../servers/model.ts';
+import { serveReview } from '#apps/server/review.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { answerTo, pointerTo, settings } from '#tests/assist/samples.ts';
+import { scratchFolder } from '#tests/scratch.ts';
+import { completion, startScriptedModel } from '#tests/servers/model.ts';
 import { axeFindings, launchBrowser, openTab } from './browser.ts';
 import { upload } from './document/driver.ts';
 import { textPdf } from './document/pdfs.ts';

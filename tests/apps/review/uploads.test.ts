@@ -2,13 +2,13 @@
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { afterAll, expect, it } from 'vitest';
-import { requestsFor } from '../../../apps/review/archive/upload/requests.ts';
-import { buildServer } from '../../../apps/server/server.ts';
-import { type InputFile, openInputFile } from '../../../pipeline/intake/files/input-files.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { docx, paragraph, run, tei } from '../../pipeline/formats/documents.ts';
-import { folderWith, image } from '../../pipeline/formats/folder.ts';
-import { head, pageFile } from '../../pipeline/transcriptions/page-files.ts';
+import { requestsFor } from '#apps/review/archive/upload/requests.ts';
+import { buildServer } from '#apps/server/server.ts';
+import { type InputFile, openInputFile } from '#pipeline/jobs/intake/files/input-files.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { docx, paragraph, run, tei } from '#tests/pipeline/formats/documents.ts';
+import { folderWith, image } from '#tests/pipeline/formats/folder.ts';
+import { head, pageFile } from '#tests/pipeline/transcriptions/page-files.ts';
 import { granted, testContext } from '../server/context.ts';
 
 async function open(file: InputFile) {

@@ -2,9 +2,9 @@
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { docx, paragraph, run } from '../../pipeline/formats/documents.ts';
-import { folderWith } from '../../pipeline/formats/folder.ts';
-import { sample } from '../../pipeline/formats/office/samples.ts';
+import { docx, paragraph, run } from '#tests/pipeline/formats/documents.ts';
+import { folderWith } from '#tests/pipeline/formats/folder.ts';
+import { sample } from '#tests/pipeline/formats/office/samples.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('takes Word files, includes other texts with one click, and advises on the rest', async () => {

@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { configuredKeys, findKey, newKey, type Scope, scopes, secretIn } from '../../../apps/server/access-keys.ts';
-import type { App } from '../../../apps/server/app.ts';
-import { buildServer } from '../../../apps/server/server.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { sampleRecord, sha256 } from '../../pipeline/samples.ts';
-import { scratchFolder } from '../../scratch.ts';
+import { configuredKeys, findKey, newKey, type Scope, scopes, secretIn } from '#apps/server/access-keys.ts';
+import type { App } from '#apps/server/app.ts';
+import { buildServer } from '#apps/server/server.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { sampleRecord, sha256 } from '#tests/pipeline/samples.ts';
+import { scratchFolder } from '#tests/scratch.ts';
 import { granted, testContext } from './context.ts';
 
 const original = { sha256: sha256('minutes'), name: 'minutes.pdf', size: 7 };

@@ -3,11 +3,11 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { uploadResponse } from '../../../apps/server/schemas.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { sha256 } from '../../pipeline/samples.ts';
-import { until } from '../../servers/cluster.ts';
+import { uploadResponse } from '#apps/server/schemas.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { sha256 } from '#tests/pipeline/samples.ts';
+import { until } from '#tests/servers/cluster.ts';
 import { form, openSite, type Site } from './site.ts';
 
 const golden = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'golden');

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { buildServer } from '../../../apps/server/server.ts';
-import { answerTo, archiveOf, decisionsOf, minutes, missed, settings } from '../../assist/samples.ts';
-import { withBoundary } from '../../protected.ts';
-import { completion, startScriptedModel } from '../../servers/model.ts';
+import { buildServer } from '#apps/server/server.ts';
+import { answerTo, archiveOf, decisionsOf, minutes, missed, settings } from '#tests/assist/samples.ts';
+import { withBoundary } from '#tests/protected.ts';
+import { completion, startScriptedModel } from '#tests/servers/model.ts';
 import { granted, testContext } from './context.ts';
 
 async function siteWith(url?: string) {

@@ -1,11 +1,11 @@
 // Documents that come by way of a bucket: on a notice, and by an address to put them to.
 import fs from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { presigned } from '../../../apps/server/schemas.ts';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { sha256 } from '../../pipeline/samples.ts';
-import { type RedisServer, startRedis } from '../../servers/redis.ts';
-import { type S3Server, startS3 } from '../../servers/s3.ts';
+import { presigned } from '#apps/server/schemas.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import { sha256 } from '#tests/pipeline/samples.ts';
+import { type RedisServer, startRedis } from '#tests/servers/redis.ts';
+import { type S3Server, startS3 } from '#tests/servers/s3.ts';
 import { openSite, type Site } from './site.ts';
 
 const pdf = '%PDF-1.7\nnothing more of it';

@@ -4,9 +4,9 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import * as z from 'zod';
-import { buildProgram } from '../../../apps/cli/program.ts';
+import { buildProgram } from '#apps/cli/program.ts';
+import { importsOf, root, sourceFiles } from '#tests/architecture/source.ts';
 import packageFile from '../../../package.json' with { type: 'json' };
-import { importsOf, root, sourceFiles } from '../../architecture/source.ts';
 
 const read = (file: string): string => fs.readFileSync(path.join(root, file), 'utf8');
 const service = z.looseObject({

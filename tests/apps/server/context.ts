@@ -1,12 +1,12 @@
 // A server context with a store in memory. Whatever needs the queue reports that it is unavailable.
-import { type AccessKey, configuredKeys, newKey, type Scope } from '../../../apps/server/access-keys.ts';
-import type { ServerResources } from '../../../apps/server/app.ts';
-import { type ServerLimits, serverLimits } from '../../../apps/server/limits.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import { withBoundary } from '../../protected.ts';
+import { type AccessKey, configuredKeys, newKey, type Scope } from '#apps/server/access-keys.ts';
+import type { ServerResources } from '#apps/server/app.ts';
+import { type ServerLimits, serverLimits } from '#apps/server/limits.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { withBoundary } from '#tests/protected.ts';
 
 const away = async (): Promise<never> => {
   throw new MinutebookError('queue_unavailable', 'There is no queue in this test.');

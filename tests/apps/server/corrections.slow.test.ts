@@ -3,9 +3,9 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Edit } from '#schemas/edits/correction.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { openArchive } from '../../../index.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf, minutebook } from '../command.ts';
 import {
   correct,

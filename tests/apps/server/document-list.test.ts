@@ -1,12 +1,12 @@
 // The document list gives the same pages when it is read in steps, and lets other work run between them.
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { listInSteps } from '../../../catalogue/browse/document-steps.ts';
-import { documentsQuery, listDocumentPage } from '../../../catalogue/browse/documents.ts';
-import { openForReading } from '../../../catalogue/database.ts';
-import { updateCatalogue } from '../../../catalogue/update.ts';
-import { linkedRecords, testFolder } from '../../catalogue/archive.ts';
-import { inventedRecord, storeOf } from '../../catalogue/invented.ts';
+import { listInSteps } from '#catalogue/browse/document-steps.ts';
+import { documentsQuery, listDocumentPage } from '#catalogue/browse/documents.ts';
+import { openForReading } from '#catalogue/database.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { linkedRecords, testFolder } from '#tests/catalogue/archive.ts';
+import { inventedRecord, storeOf } from '#tests/catalogue/invented.ts';
 
 it('lists in steps what it lists at once, without blocking', async () => {
   const file = path.join(testFolder(), 'catalogue.sqlite');

@@ -3,12 +3,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { uploadResponse } from '../../../apps/server/schemas.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
-import { sha256 } from '../../pipeline/samples.ts';
-import { type Cluster, openCluster, until } from '../../servers/cluster.ts';
-import { type RedisServer, startRedis } from '../../servers/redis.ts';
+import { uploadResponse } from '#apps/server/schemas.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { minutesRecord } from '#schemas/record.ts';
+import { sha256 } from '#tests/pipeline/samples.ts';
+import { type Cluster, openCluster, until } from '#tests/servers/cluster.ts';
+import { type RedisServer, startRedis } from '#tests/servers/redis.ts';
 import { form, openSite, type Site } from './site.ts';
 
 const golden = path.join(import.meta.dirname, '..', '..', '..', 'fixtures', 'golden');

@@ -5,11 +5,11 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { newKey } from '../../../apps/server/access-keys.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { eventsOfRun } from '../../../pipeline/store/records/run-log.ts';
-import { freePort } from '../../servers/program.ts';
-import { type RedisServer, startRedis } from '../../servers/redis.ts';
+import { newKey } from '#apps/server/access-keys.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { eventsOfRun } from '#pipeline/store/records/run-log.ts';
+import { freePort } from '#tests/servers/program.ts';
+import { type RedisServer, startRedis } from '#tests/servers/redis.ts';
 import { minutebook, type Running, start, until } from '../command.ts';
 import { form } from './site.ts';
 

@@ -1,12 +1,12 @@
 // A server with four meetings of a guild, and its routes for correcting and teaching. One test file uses it at a time.
 import { hash } from 'node:crypto';
 import { expect, vi } from 'vitest';
-import { compareRecord } from '../../../evaluation/comparison.ts';
-import { overall } from '../../../evaluation/tally.ts';
-import { correctionState, type Edit } from '../../../schemas/edits/correction.ts';
-import { learningJob } from '../../../schemas/learning/teaching.ts';
-import { guildMinutes } from '../../learning/guild-minutes.ts';
-import { guildEdits, guildPdf } from '../../pipeline/corrections/guild.ts';
+import { compareRecord } from '#evaluation/comparison.ts';
+import { overall } from '#evaluation/tally.ts';
+import { correctionState, type Edit } from '#schemas/edits/correction.ts';
+import { learningJob } from '#schemas/learning/teaching.ts';
+import { guildMinutes } from '#tests/learning/guild-minutes.ts';
+import { guildEdits, guildPdf } from '#tests/pipeline/corrections/guild.ts';
 import { form, openSite, type Site } from './site.ts';
 
 export let site: Site;

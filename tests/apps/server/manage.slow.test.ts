@@ -1,8 +1,8 @@
 // Duplicate uploads, removing single metadata values, and merging people and bodies, through the HTTP API.
 import { hash } from 'node:crypto';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import type { Scope } from '../../../apps/server/access-keys.ts';
-import { cliFor } from '../../upgrade/frozen-store.ts';
+import type { Scope } from '#apps/server/access-keys.ts';
+import { cliFor } from '#tests/upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
 import { type Asking, form, openSite } from './site.ts';
 

@@ -3,11 +3,11 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { correctionState, type Edit } from '#schemas/edits/correction.ts';
+import { fileMeetings } from '#schemas/text-layer.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { openArchive } from '../../../index.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { correctionState, type Edit } from '../../../schemas/edits/correction.ts';
-import { fileMeetings } from '../../../schemas/text-layer.ts';
-import { cliFor, newFolder } from '../../upgrade/frozen-store.ts';
 import { makePdf } from '../command.ts';
 import { form, openSite, type Site } from './site.ts';
 

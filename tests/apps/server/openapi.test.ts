@@ -2,8 +2,8 @@
 import { Validator } from '@seriousme/openapi-schema-validator';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import type { App } from '../../../apps/server/app.ts';
-import { buildServer } from '../../../apps/server/server.ts';
+import type { App } from '#apps/server/app.ts';
+import { buildServer } from '#apps/server/server.ts';
 import { testContext } from './context.ts';
 
 describe('the OpenAPI document', () => {

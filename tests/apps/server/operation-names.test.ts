@@ -1,6 +1,6 @@
 // The tags and operation ids of the OpenAPI document, from which generators name a client's classes and methods.
 import { expect, it } from 'vitest';
-import { buildServer } from '../../../apps/server/server.ts';
+import { buildServer } from '#apps/server/server.ts';
 import { testContext } from './context.ts';
 
 type Operations = Record<string, { operationId: string; tags: string[] }>;

@@ -1,14 +1,14 @@
 import { afterAll, describe, expect, it } from 'vitest';
-import { buildServer } from '../../../apps/server/server.ts';
-import { turnedPage } from '../../../extractors/layout/geometry/rotation.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { sliceDocument } from '../../../extractors/meetings/slice.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { textLayerOf } from '../../../pipeline/public/text-layer.ts';
-import { appendInput } from '../../../pipeline/store/edits/repository.ts';
-import { pageIndex, pageWords } from '../../../schemas/text-layer.ts';
-import { documentOf } from '../../extractors/typeset.ts';
-import { importFile, meetingsIn, volume } from '../../pipeline/volumes/samples.ts';
+import { buildServer } from '#apps/server/server.ts';
+import { turnedPage } from '#extractors/layout/geometry/rotation.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { sliceDocument } from '#extractors/meetings/slice.ts';
+import { textLayerOf } from '#pipeline/public/text-layer.ts';
+import { appendInput } from '#pipeline/store/edits/repository.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
+import { pageIndex, pageWords } from '#schemas/text-layer.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
+import { importFile, meetingsIn, volume } from '#tests/pipeline/volumes/samples.ts';
 import { granted, testContext } from './context.ts';
 
 const [reader, visitor] = [await granted('read'), await granted('public')];

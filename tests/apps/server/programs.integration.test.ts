@@ -6,9 +6,9 @@ import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { Client } from 'minio';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { sha256 } from '../../pipeline/samples.ts';
-import { startS3 } from '../../servers/s3.ts';
-import { newFolder } from '../../upgrade/frozen-store.ts';
+import { sha256 } from '#tests/pipeline/samples.ts';
+import { startS3 } from '#tests/servers/s3.ts';
+import { newFolder } from '#tests/upgrade/frozen-store.ts';
 import { makePdf, minutebook, minutesLines } from '../command.ts';
 import { openSite, type Site } from './site.ts';
 

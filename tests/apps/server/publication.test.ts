@@ -1,11 +1,11 @@
 // What the Publish page says of a document.
 import { hash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { publicationDetails } from '../../../operations/tasks/publication/details.ts';
-import { isWithheld } from '../../../pipeline/public/view.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { evidence, inventedRecord, item, storeOf, version } from '../../exports/invented.ts';
+import { publicationDetails } from '#operations/tasks/publication/details.ts';
+import { isWithheld } from '#pipeline/public/view.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { evidence, inventedRecord, item, storeOf, version } from '#tests/exports/invented.ts';
 
 const text = 'Heron Lane 12';
 const plain = inventedRecord('a', { items: [item('i1', 'Roads', { public: true })], closures: [], attachments: [] });

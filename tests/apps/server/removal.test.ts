@@ -2,11 +2,11 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { buildServer } from '../../../apps/server/server.ts';
-import { updateCatalogue } from '../../../catalogue/update.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { reading } from '../../catalogue/archive.ts';
-import { importFile, meetingsIn, single } from '../../pipeline/volumes/samples.ts';
+import { buildServer } from '#apps/server/server.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { reading } from '#tests/catalogue/archive.ts';
+import { importFile, meetingsIn, single } from '#tests/pipeline/volumes/samples.ts';
 import { granted, testContext } from './context.ts';
 
 it("DELETE needs an admin key, has a dry run, and purges the server's catalogue", async () => {

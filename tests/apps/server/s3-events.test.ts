@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { buildServer } from '../../../apps/server/server.ts';
-import { startMock } from '../../servers/mock.ts';
+import { buildServer } from '#apps/server/server.ts';
+import { startMock } from '#tests/servers/mock.ts';
 import { granted, testContext } from './context.ts';
 
 /** Posts as SNS does, and returns the response with what was logged. */

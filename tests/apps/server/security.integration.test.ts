@@ -3,9 +3,9 @@ import net from 'node:net';
 import os from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { sha256 } from '../../pipeline/samples.ts';
-import { type RedisServer, startRedis } from '../../servers/redis.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { sha256 } from '#tests/pipeline/samples.ts';
+import { type RedisServer, startRedis } from '#tests/servers/redis.ts';
 import { form, openSite, type Site } from './site.ts';
 
 const pdf = '%PDF-1.7\nnothing more of it';

@@ -1,8 +1,8 @@
 // Browser sessions, and the checks against requests from other sites.
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { configuredKeys, newKey } from '../../../apps/server/access-keys.ts';
-import { buildServer } from '../../../apps/server/server.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+import { configuredKeys, newKey } from '#apps/server/access-keys.ts';
+import { buildServer } from '#apps/server/server.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
 import { testContext } from './context.ts';
 
 const reviewer = newKey(['review', 'write'], 'Åse Holm');

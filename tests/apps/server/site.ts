@@ -4,10 +4,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import * as z from 'zod';
-import { configuredKeys, newKey, type Scope } from '../../../apps/server/access-keys.ts';
-import type { ServerLimits } from '../../../apps/server/limits.ts';
-import { serve } from '../../../apps/server/serve.ts';
-import type { RedisServer } from '../../servers/redis.ts';
+import { configuredKeys, newKey, type Scope } from '#apps/server/access-keys.ts';
+import type { ServerLimits } from '#apps/server/limits.ts';
+import { serve } from '#apps/server/serve.ts';
+import type { RedisServer } from '#tests/servers/redis.ts';
 
 export interface Site {
   readonly url: string;

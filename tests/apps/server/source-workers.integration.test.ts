@@ -1,14 +1,14 @@
 // On a server with Redis, the workers read the files of an update.
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryKey } from '../../../apps/server/access-keys.ts';
-import { serve } from '../../../apps/server/serve.ts';
-import { defaultConfiguration as configuration } from '../../../pipeline/config/configuration.ts';
-import { runEvents } from '../../../pipeline/store/records/run-log.ts';
-import { pdfOf } from '../../operations/revisions.ts';
-import { meetings } from '../../operations/updates/clerk.ts';
-import { openCluster } from '../../servers/cluster.ts';
-import { startCouncilSite } from '../../servers/council-site.ts';
-import { startRedis } from '../../servers/redis.ts';
+import { temporaryKey } from '#apps/server/access-keys.ts';
+import { serve } from '#apps/server/serve.ts';
+import { runEvents } from '#pipeline/store/records/run-log.ts';
+import { defaultConfiguration as configuration } from '#pipeline/system/config/configuration.ts';
+import { pdfOf } from '#tests/operations/revisions.ts';
+import { meetings } from '#tests/operations/updates/clerk.ts';
+import { openCluster } from '#tests/servers/cluster.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
+import { startRedis } from '#tests/servers/redis.ts';
 
 it('lets the workers read, and reads by itself while there are none', async () => {
   const [redis, council] = await Promise.all([startRedis(), startCouncilSite()]);

@@ -1,11 +1,11 @@
 // Who may give a server a source, which addresses it refuses, and that it repeats updates.
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryKey } from '../../../apps/server/access-keys.ts';
-import { type ServeOptions, serve } from '../../../apps/server/serve.ts';
-import { defaultConfiguration as configuration } from '../../../pipeline/config/configuration.ts';
-import { pdfOf } from '../../operations/revisions.ts';
-import { clerkIn, meetings } from '../../operations/updates/clerk.ts';
-import { startCouncilSite } from '../../servers/council-site.ts';
+import { temporaryKey } from '#apps/server/access-keys.ts';
+import { type ServeOptions, serve } from '#apps/server/serve.ts';
+import { defaultConfiguration as configuration } from '#pipeline/system/config/configuration.ts';
+import { pdfOf } from '#tests/operations/revisions.ts';
+import { clerkIn, meetings } from '#tests/operations/updates/clerk.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
 
 const [admin, reviewer] = [temporaryKey(['admin'], 'Ann'), temporaryKey(['review', 'write'], 'Bo')];
 

@@ -1,10 +1,10 @@
 // A revised file takes over also when it is uploaded, or put into a bucket.
 import fs from 'node:fs';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { pdfOf } from '../../operations/revisions.ts';
-import { startRedis } from '../../servers/redis.ts';
-import { type S3Server, startS3 } from '../../servers/s3.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import { pdfOf } from '#tests/operations/revisions.ts';
+import { startRedis } from '#tests/servers/redis.ts';
+import { type S3Server, startS3 } from '#tests/servers/s3.ts';
 import { end, minutebook, start } from '../command.ts';
 import { form, openSite, type Site } from './site.ts';
 

@@ -1,7 +1,7 @@
 // Teaching through the HTTP API, with real workers. The tests build on each other.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { goldOf } from '../../../pipeline/review/corrections/gold.ts';
-import { reviewQueue } from '../../../schemas/learning/teaching.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import { reviewQueue } from '#schemas/learning/teaching.ts';
 import {
   correct,
   get,

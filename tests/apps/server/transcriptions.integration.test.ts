@@ -1,10 +1,10 @@
 // Uploads of transcribed minutes, to a server that works alone and to a cluster.
 import { zipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { uploadResponse } from '../../../apps/server/schemas.ts';
-import { bookOf, meetingPage } from '../../../fixtures/transcribed/book.ts';
-import { exportOf, type Files } from '../../../fixtures/transcribed/formats.ts';
-import { type RedisServer, startRedis } from '../../servers/redis.ts';
+import { uploadResponse } from '#apps/server/schemas.ts';
+import { bookOf, meetingPage } from '#fixtures/transcribed/book.ts';
+import { exportOf, type Files } from '#fixtures/transcribed/formats.ts';
+import { type RedisServer, startRedis } from '#tests/servers/redis.ts';
 import { end, type Running, start } from '../command.ts';
 import { form, openSite, type Site } from './site.ts';
 

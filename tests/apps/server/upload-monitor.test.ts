@@ -1,8 +1,8 @@
 // When an upload is too slow: only the time that is spent waiting for its sender counts.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { serverLimits } from '../../../apps/server/limits.ts';
-import { monitorUpload } from '../../../apps/server/upload-monitor.ts';
+import { serverLimits } from '#apps/server/limits.ts';
+import { monitorUpload } from '#apps/server/upload-monitor.ts';
 
 const limits = {
   ...serverLimits,

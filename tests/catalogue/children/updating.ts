@@ -1,6 +1,6 @@
 // Updates a catalogue and kills itself after writing a given number of documents.
-import { updateCatalogue } from '../../../catalogue/update.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
 
 const [address = '', file = '', killAfter = ''] = process.argv.slice(2);
 await updateCatalogue({

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { minutebook } from '../../apps/command.ts';
+import { minutebook } from '#tests/apps/command.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { frozenStore } from './stores.ts';
 

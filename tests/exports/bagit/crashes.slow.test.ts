@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { hashesBelow } from '../../apps/command.ts';
+import { hashesBelow } from '#tests/apps/command.ts';
 import { emptyFolder, exported, removeFolders } from '../exporting.ts';
 import { exportWithHook } from './faults.ts';
 import { frozenStore, storeWith } from './stores.ts';

@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import path from 'node:path';
-import { bagit } from '../../../exports/bagit/bagit.ts';
-import { exportStore } from '../../../exports/export.ts';
-import { everything } from '../../../exports/selection/filter.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { withBoundary } from '../../protected.ts';
+import { bagit } from '#exports/bagit/bagit.ts';
+import { exportStore } from '#exports/export.ts';
+import { everything } from '#exports/selection/filter.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { withBoundary } from '#tests/protected.ts';
 
 /** Gets a step such as `renameSync /tmp/out`. */
 type Hook = (step: string) => void;

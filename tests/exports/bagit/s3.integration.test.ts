@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { hashesBelow } from '../../apps/command.ts';
-import { startS3 } from '../../servers/s3.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import { hashesBelow } from '#tests/apps/command.ts';
+import { startS3 } from '#tests/servers/s3.ts';
 import { exported, removeFolders } from '../exporting.ts';
 import { frozenStore } from './stores.ts';
 

@@ -3,11 +3,11 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
-import { textOfCell } from '../../../exports/csv/csv.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { textOfCell } from '#exports/csv/csv.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { type Exported, emptyFolder } from '../exporting.ts';
 import { inventedRecord, storeOf, version } from '../invented.ts';
 

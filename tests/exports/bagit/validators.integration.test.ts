@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { toolFolder } from '../../servers/program.ts';
+import { toolFolder } from '#tests/servers/program.ts';
 import { exported, removeFolders } from '../exporting.ts';
 import { frozenStore, hostileNames, storeWith } from './stores.ts';
 

@@ -1,8 +1,8 @@
 // Seeded scans whose text layer does not lie on their ink. The name to be masked is red, and the other text is blue.
 import { fileURLToPath } from 'node:url';
 import { createCanvas, GlobalFonts } from '@napi-rs/canvas';
-import { type Chance, chanceOf } from '../../../fixtures/chance.ts';
-import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
+import { type Chance, chanceOf } from '#fixtures/chance.ts';
+import { content, onePage } from '#fixtures/hostile/raw-pdf.ts';
 
 export const maskedName = 'Valdemar Quorvax';
 

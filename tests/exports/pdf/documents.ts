@@ -1,7 +1,7 @@
 // Invented minutes for the PDF exports. What must not be published contains "Quorvax" or is drawn in red.
 import { createCanvas, loadImage } from '@napi-rs/canvas';
-import { scanOf, scanPdf } from '../../../fixtures/degraded/scan.ts';
-import { content, helvetica, type RawObject, rawPdf } from '../../../fixtures/hostile/raw-pdf.ts';
+import { scanOf, scanPdf } from '#fixtures/degraded/scan.ts';
+import { content, helvetica, type RawObject, rawPdf } from '#fixtures/hostile/raw-pdf.ts';
 
 /** A line of text, a heading after `# `, or the drawing `[red]` or `[blue]`. */
 type Row = string;

@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { uncheckedPages } from '../../../extractors/privacy/closures/unchecked.ts';
-import { addArchiveMask } from '../../../pipeline/review/archive-masks.ts';
-import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
-import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
-import { meetingsIn } from '../../pipeline/volumes/samples.ts';
+import { uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import { addArchiveMask } from '#pipeline/jobs/review/archive-masks.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { openRebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import { meetingsIn } from '#tests/pipeline/volumes/samples.ts';
 import { emptyFolder, exported, removeFolders } from '../exporting.ts';
 import { displacedScan, displacements, maskedName } from './displaced-scans.ts';
 import { colouredPixels, fileOf, imported, ocrText, pdftotext } from './reading.ts';

@@ -1,17 +1,17 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { scanOf } from '../../../fixtures/degraded/scan.ts';
-import { hiddenSentences, hiddenText } from '../../../fixtures/hostile/hidden.ts';
-import { content } from '../../../fixtures/hostile/raw-pdf.ts';
-import { openPublicPdfs } from '../../../pipeline/public/pdf/public-pdf.ts';
-import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
-import { meetingsIn } from '../../pipeline/volumes/samples.ts';
-import { assumeProtected } from '../../protected.ts';
-import { pdfaViolations } from '../../servers/verapdf.ts';
+import { scanOf } from '#fixtures/degraded/scan.ts';
+import { hiddenSentences, hiddenText } from '#fixtures/hostile/hidden.ts';
+import { content } from '#fixtures/hostile/raw-pdf.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { openRebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import { openPublicPdfs } from '#pipeline/public/pdf/public-pdf.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { meetingsIn } from '#tests/pipeline/volumes/samples.ts';
+import { assumeProtected } from '#tests/protected.ts';
+import { pdfaViolations } from '#tests/servers/verapdf.ts';
 import { type Exported, exported, removeFolders } from '../exporting.ts';
 import {
   closedItem,

@@ -5,10 +5,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { decodePDFRawStream, PDFDocument, PDFName, PDFRawStream } from '@cantoo/pdf-lib';
 import { getDocument, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { minutebook } from '../../apps/command.ts';
-import { modelsFor } from '../../pipeline/ocr/engines.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { modelsFor } from '#tests/pipeline/ocr/engines.ts';
 import { emptyFolder } from '../exporting.ts';
 
 type Files = Readonly<Record<string, Uint8Array>>;

@@ -1,11 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { turnedBox } from '../../../extractors/layout/geometry/rotation.ts';
-import { identity } from '../../../pipeline/pdf/matrix.ts';
-import type { TextLine } from '../../../pipeline/public/pdf-writer/invisible-text.ts';
-import { startPdfA } from '../../../pipeline/public/pdf-writer/pdfa.ts';
-import { pdfaViolations } from '../../servers/verapdf.ts';
+import { turnedBox } from '#extractors/layout/geometry/rotation.ts';
+import type { TextLine } from '#pipeline/public/pdf-writer/invisible-text.ts';
+import { startPdfA } from '#pipeline/public/pdf-writer/pdfa.ts';
+import { identity } from '#pipeline/readers/pdf/matrix.ts';
+import { pdfaViolations } from '#tests/servers/verapdf.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { outlineOf, pdftotext, withPdfjs } from './reading.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
-import { type Engine, engines } from '../../../exports/push/engines.ts';
-import { pushLimits } from '../../../exports/push/limits.ts';
-import { withBackoff } from '../../../exports/push/retry.ts';
-import { shrinkingSender } from '../../../exports/push/shrinking.ts';
-import { startMock } from '../../servers/mock.ts';
+import { type Engine, engines } from '#exports/push/engines.ts';
+import { pushLimits } from '#exports/push/limits.ts';
+import { withBackoff } from '#exports/push/retry.ts';
+import { shrinkingSender } from '#exports/push/shrinking.ts';
+import { startMock } from '#tests/servers/mock.ts';
 
 describe('the clients', () => {
   const environment = {

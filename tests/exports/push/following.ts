@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { Engine } from '../../../exports/push/engines.ts';
+import type { Engine } from '#exports/push/engines.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { indexContent, searchEnvironment } from '#tests/servers/search.ts';
 import { type Archive, openArchive } from '../../../index.ts';
-import { minutebook } from '../../apps/command.ts';
-import { indexContent, searchEnvironment } from '../../servers/search.ts';
 import { emptyFolder } from '../exporting.ts';
 
 const minutes = (body: string, date: string, subject: string, members: string): string => `Eldermoor Parish Council

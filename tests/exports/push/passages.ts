@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import type { Engine } from '../../../exports/push/engines.ts';
-import { makePdf, minutebook } from '../../apps/command.ts';
-import { sha256 } from '../../pipeline/samples.ts';
-import { until } from '../../servers/cluster.ts';
-import { byId, callEngine, indexContent, postExport, searchEnvironment } from '../../servers/search.ts';
+import type { Engine } from '#exports/push/engines.ts';
+import { makePdf, minutebook } from '#tests/apps/command.ts';
+import { sha256 } from '#tests/pipeline/samples.ts';
+import { until } from '#tests/servers/cluster.ts';
+import { byId, callEngine, indexContent, postExport, searchEnvironment } from '#tests/servers/search.ts';
 import { emptyFolder } from '../exporting.ts';
 
 const lines = [

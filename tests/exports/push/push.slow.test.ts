@@ -1,16 +1,16 @@
 import * as fc from 'fast-check';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { appendEdit, digestOf, documentAnchor } from '../../../catalogue/links/edits/repository.ts';
-import { openChangeFeed } from '../../../exports/changes/feed.ts';
-import { followChanges } from '../../../exports/push/follow.ts';
-import { pushChanges } from '../../../exports/push/push.ts';
-import type { SearchIndex } from '../../../exports/push/search-index.ts';
-import type { SearchDocument } from '../../../exports/search/item-document.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { markApplied, putArchiveMask } from '../../../pipeline/store/edits/archive-masks.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { fileOf, importFile } from '../../pipeline/volumes/samples.ts';
-import { withBoundary } from '../../protected.ts';
+import { appendEdit, digestOf, documentAnchor } from '#catalogue/links/edits/repository.ts';
+import { openChangeFeed } from '#exports/changes/feed.ts';
+import { followChanges } from '#exports/push/follow.ts';
+import { pushChanges } from '#exports/push/push.ts';
+import type { SearchIndex } from '#exports/push/search-index.ts';
+import type { SearchDocument } from '#exports/search/item-document.ts';
+import { markApplied, putArchiveMask } from '#pipeline/store/edits/archive-masks.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { fileOf, importFile } from '#tests/pipeline/volumes/samples.ts';
+import { withBoundary } from '#tests/protected.ts';
 import { newCatalogue, removeFolders } from '../exporting.ts';
 import { idOf, inventedRecord, item, keep, storeOf, version } from '../invented.ts';
 

@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { Engine } from '../../../exports/push/engines.ts';
-import type { SearchDocument } from '../../../exports/search/item-document.ts';
+import type { Engine } from '#exports/push/engines.ts';
+import type { SearchDocument } from '#exports/search/item-document.ts';
+import { topic } from '#schemas/topic.ts';
+import { callEngine, indexContent, searchEnvironment } from '#tests/servers/search.ts';
 import { openArchive } from '../../../index.ts';
-import { topic } from '../../../schemas/topic.ts';
-import { callEngine, indexContent, searchEnvironment } from '../../servers/search.ts';
 import { emptyFolder } from '../exporting.ts';
 
 const minutes = `Eldermoor Parish Council

@@ -1,10 +1,10 @@
 // Indexes that earlier releases filled are brought up to date. engines.integration.test.ts runs this for each engine.
 import { expect, it } from 'vitest';
-import { settings as meilisearchSettings } from '../../../exports/meilisearch/meilisearch.ts';
-import { indexDefinition } from '../../../exports/opensearch/index-template.ts';
-import { pushChanges } from '../../../exports/push/push.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { callEngine, indexContent } from '../../servers/search.ts';
+import { settings as meilisearchSettings } from '#exports/meilisearch/meilisearch.ts';
+import { indexDefinition } from '#exports/opensearch/index-template.ts';
+import { pushChanges } from '#exports/push/push.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { callEngine, indexContent } from '#tests/servers/search.ts';
 import { inventedRecord, item, storeOf, vote } from '../invented.ts';
 import { addedIn016, asReleased } from './samples.ts';
 

@@ -1,10 +1,10 @@
 // `--reset` keeps what a team has set up for vectors. The engines that other tests start have no vector search.
 import { expect, it } from 'vitest';
-import { indexDefinition } from '../../../exports/opensearch/index-template.ts';
-import { openIndex } from '../../../exports/push/meilisearch.ts';
-import { description, newIndexBody } from '../../../exports/push/opensearch-definition.ts';
-import { withBackoff } from '../../../exports/push/retry.ts';
-import { startMock } from '../../servers/mock.ts';
+import { indexDefinition } from '#exports/opensearch/index-template.ts';
+import { openIndex } from '#exports/push/meilisearch.ts';
+import { description, newIndexBody } from '#exports/push/opensearch-definition.ts';
+import { withBackoff } from '#exports/push/retry.ts';
+import { startMock } from '#tests/servers/mock.ts';
 
 it('copies the vector field and its settings to a new OpenSearch index', () => {
   const embedding = { type: 'knn_vector', dimension: 384 };

@@ -1,6 +1,6 @@
 // A record, or what was read back of one, into its facts by their place in the record.
 import * as z from 'zod';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 /** `/items/2/decisions/0/outcome` → its value as JSON. Null and empty lists are no facts. */
 export type Facts = ReadonlyMap<string, string>;

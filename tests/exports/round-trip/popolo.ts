@@ -1,5 +1,5 @@
 // Popolo JSON back into the facts of a record.
-import type { PopoloDocument, PopoloEvent } from '../../../exports/popolo/document.ts';
+import type { PopoloDocument, PopoloEvent } from '#exports/popolo/document.ts';
 import type { ReadBack } from './facts.ts';
 
 export function fromPopolo(document: PopoloDocument): ReadBack {

@@ -2,14 +2,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
-import { editFor } from '../../../catalogue/links/edits/requests.ts';
-import { updateCatalogue } from '../../../catalogue/update.ts';
-import { paths } from '../../../exports/site/paths.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { reading } from '../../catalogue/archive.ts';
-import { on, person, type Said, section } from '../../catalogue/invented.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { editFor } from '#catalogue/links/edits/requests.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { paths } from '#exports/site/paths.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { reading } from '#tests/catalogue/archive.ts';
+import { on, person, type Said, section } from '#tests/catalogue/invented.ts';
 import { emptyFolder, newCatalogue, removeFolders } from '../exporting.ts';
 import { brokenLinks, decided, everyText, filesOf, meeting, publish, put, read, storeWith } from './publishing.ts';
 

@@ -1,8 +1,8 @@
 // Under which organization and bodies a site lists its meetings.
 import { afterAll, expect, it } from 'vitest';
-import { paths } from '../../../exports/site/paths.ts';
-import { saveDefaults } from '../../../operations/defaults.ts';
-import { person } from '../../catalogue/invented.ts';
+import { paths } from '#exports/site/paths.ts';
+import { saveDefaults } from '#operations/defaults.ts';
+import { person } from '#tests/catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { brokenLinks, everyText, meeting, publish, put, read, review, storeWith } from './publishing.ts';
 

@@ -4,9 +4,9 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { paths } from '../../../exports/site/paths.ts';
-import { axeFindings, launchBrowser } from '../../apps/review/browser.ts';
-import { decision } from '../../catalogue/invented.ts';
+import { paths } from '#exports/site/paths.ts';
+import { axeFindings, launchBrowser } from '#tests/apps/review/browser.ts';
+import { decision } from '#tests/catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { decided, meeting, publish, storeWith } from './publishing.ts';
 

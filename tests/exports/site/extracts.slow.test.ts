@@ -1,11 +1,11 @@
 // A meeting in several files is one meeting on the website and in the exports.
 import readExcelFile from 'read-excel-file/node';
 import { afterAll, expect, it } from 'vitest';
-import { localBoundary } from '../../../catalogue/protection/local.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { Item } from '../../../schemas/record.ts';
-import { hashesBelow } from '../../apps/command.ts';
-import { section } from '../../catalogue/invented.ts';
+import { localBoundary } from '#catalogue/protection/local.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Item } from '#schemas/record.ts';
+import { hashesBelow } from '#tests/apps/command.ts';
+import { section } from '#tests/catalogue/invented.ts';
 import { emptyFolder, exported, removeFolders } from '../exporting.ts';
 import { brokenLinks, decided, freshSite, meeting, publish, put, read, review, storeWith } from './publishing.ts';
 

@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import Parser from 'rss-parser';
 import { afterAll, expect, it } from 'vitest';
-import { saveSearch } from '../../../catalogue/news/followed.ts';
-import { paths } from '../../../exports/site/paths.ts';
-import { hashesBelow } from '../../apps/command.ts';
-import { decision, section } from '../../catalogue/invented.ts';
+import { saveSearch } from '#catalogue/news/followed.ts';
+import { paths } from '#exports/site/paths.ts';
+import { hashesBelow } from '#tests/apps/command.ts';
+import { decision, section } from '#tests/catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import {
   brokenLinks,

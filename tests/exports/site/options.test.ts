@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
-import { logoStyle } from '../../../exports/site/logo.ts';
-import { bodyKey, isSitePath, itemAnchors, paths } from '../../../exports/site/paths.ts';
-import { parseBaseUrl, sitemaps } from '../../../exports/site/sitemap.ts';
-import { hashesBelow } from '../../apps/command.ts';
+import { logoStyle } from '#exports/site/logo.ts';
+import { bodyKey, isSitePath, itemAnchors, paths } from '#exports/site/paths.ts';
+import { parseBaseUrl, sitemaps } from '#exports/site/sitemap.ts';
+import { hashesBelow } from '#tests/apps/command.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { filesOf, freshSite, meeting, publish, read, storeWith } from './publishing.ts';
 

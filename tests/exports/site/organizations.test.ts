@@ -1,11 +1,11 @@
 // A joint website of several organizations, and the website of one of them.
 
 import { afterAll, expect, it } from 'vitest';
-import { saveSearch } from '../../../catalogue/news/followed.ts';
-import { paths } from '../../../exports/site/paths.ts';
-import { openArchive } from '../../../operations/archive/archive.ts';
-import { hashesBelow } from '../../apps/command.ts';
-import { budget, elm, northElm, oak, region } from '../../catalogue/region.ts';
+import { saveSearch } from '#catalogue/news/followed.ts';
+import { paths } from '#exports/site/paths.ts';
+import { openArchive } from '#operations/archive/archive.ts';
+import { hashesBelow } from '#tests/apps/command.ts';
+import { budget, elm, northElm, oak, region } from '#tests/catalogue/region.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { brokenLinks, everyText, filesOf, freshSite, publish, put, read, storeWith } from './publishing.ts';
 

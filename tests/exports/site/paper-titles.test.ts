@@ -1,7 +1,7 @@
 // The title under which a paper is published.
 import { expect, it } from 'vitest';
-import { headingOf, publicNameOf } from '../../../exports/site/documents/paper-titles.ts';
-import { inventedRecord, item } from '../../catalogue/invented.ts';
+import { headingOf, publicNameOf } from '#exports/site/documents/paper-titles.ts';
+import { inventedRecord, item } from '#tests/catalogue/invented.ts';
 
 const organization = 'Alder Court Owners';
 

@@ -1,7 +1,7 @@
 // How a meeting's page sets tables, and links to sub-items.
 import { afterAll, expect, it } from 'vitest';
-import { paragraphs } from '../../../exports/site/pages/paragraphs.ts';
-import { paths } from '../../../exports/site/paths.ts';
+import { paragraphs } from '#exports/site/pages/paragraphs.ts';
+import { paths } from '#exports/site/paths.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { brokenLinks, decided, meeting, publish, read, storeWith } from './publishing.ts';
 

@@ -2,19 +2,19 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { Run } from '../../../exports/site/documents/sources.ts';
-import type { PublishReport, SiteOptions } from '../../../exports/site/options.ts';
-import { publishSite } from '../../../exports/site/publish.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { Item, MinutesRecord, Review } from '../../../schemas/record.ts';
-import { answerByWording, withAnswers } from '../../answers.ts';
-import { hashesBelow } from '../../apps/command.ts';
-import { decision, inventedRecord, item, person, type Said, section } from '../../catalogue/invented.ts';
-import { withBoundary } from '../../protected.ts';
+import type { Run } from '#exports/site/documents/sources.ts';
+import type { PublishReport, SiteOptions } from '#exports/site/options.ts';
+import { publishSite } from '#exports/site/publish.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import type { Item, MinutesRecord, Review } from '#schemas/record.ts';
+import { answerByWording, withAnswers } from '#tests/answers.ts';
+import { hashesBelow } from '#tests/apps/command.ts';
+import { decision, inventedRecord, item, person, type Said, section } from '#tests/catalogue/invented.ts';
+import { withBoundary } from '#tests/protected.ts';
 import { emptyFolder } from '../exporting.ts';
 
 export const review = (more: Partial<Review> = {}): Review => ({

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { paths } from '../../../exports/site/paths.ts';
-import { makePdf, minutebook, minutesLines } from '../../apps/command.ts';
-import { sha256 } from '../../pipeline/samples.ts';
+import { paths } from '#exports/site/paths.ts';
+import { makePdf, minutebook, minutesLines } from '#tests/apps/command.ts';
+import { sha256 } from '#tests/pipeline/samples.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { everyText, filesOf, read } from './publishing.ts';
 

@@ -4,12 +4,12 @@ import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { siteFiles } from '../../../exports/site/folder/site-folder.ts';
-import { paths } from '../../../exports/site/paths.ts';
-import { listObjects } from '../../../pipeline/store/objects/s3/bucket.ts';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { end, fillFolder, minutebook, start } from '../../apps/command.ts';
-import { startS3 } from '../../servers/s3.ts';
+import { siteFiles } from '#exports/site/folder/site-folder.ts';
+import { paths } from '#exports/site/paths.ts';
+import { listObjects } from '#pipeline/store/objects/s3/bucket.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import { end, fillFolder, minutebook, start } from '#tests/apps/command.ts';
+import { startS3 } from '#tests/servers/s3.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { brokenLinks, filesOf } from './publishing.ts';
 

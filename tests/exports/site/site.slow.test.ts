@@ -2,17 +2,17 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
-import { editFor } from '../../../catalogue/links/edits/requests.ts';
-import { updateCatalogue } from '../../../catalogue/update.ts';
-import { paths } from '../../../exports/site/paths.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
-import { hashesBelow } from '../../apps/command.ts';
-import { reading } from '../../catalogue/archive.ts';
-import { decision, person, section } from '../../catalogue/invented.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { editFor } from '#catalogue/links/edits/requests.ts';
+import { updateCatalogue } from '#catalogue/update.ts';
+import { paths } from '#exports/site/paths.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { minutesRecord } from '#schemas/record.ts';
+import { hashesBelow } from '#tests/apps/command.ts';
+import { reading } from '#tests/catalogue/archive.ts';
+import { decision, person, section } from '#tests/catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import {
   brokenLinks,

@@ -1,15 +1,15 @@
 // What a site says about decisions and people, and what it leaves unsaid.
 import { afterAll, expect, it } from 'vitest';
-import { referenceToItem } from '../../../catalogue/links/edits/items.ts';
-import { appendEdit } from '../../../catalogue/links/edits/repository.ts';
-import { peopleNamed } from '../../../catalogue/person-account.ts';
-import { danish } from '../../../exports/site/pages/danish.ts';
-import { paths } from '../../../exports/site/paths.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { catalogueOf, reading } from '../../catalogue/archive.ts';
-import { decision, item, on, person, section, sha256, vote } from '../../catalogue/invented.ts';
+import { referenceToItem } from '#catalogue/links/edits/items.ts';
+import { appendEdit } from '#catalogue/links/edits/repository.ts';
+import { peopleNamed } from '#catalogue/person-account.ts';
+import { danish } from '#exports/site/pages/danish.ts';
+import { paths } from '#exports/site/paths.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { catalogueOf, reading } from '#tests/catalogue/archive.ts';
+import { decision, item, on, person, section, sha256, vote } from '#tests/catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { everyText, filesOf, meeting, publish, put, read, review, storeWith } from './publishing.ts';
 

@@ -1,10 +1,10 @@
 // The assembler: annotations overrule the rules in order of precedence, and all text comes from the page.
 import { expect, it } from 'vitest';
-import { type Annotation, rejectOthers } from '../../../extractors/annotations/annotation.ts';
-import { findQuote, tokenize } from '../../../extractors/annotations/quotes.ts';
-import { withSource } from '../../../extractors/annotators/contribution.ts';
-import { assemble } from '../../../extractors/assemble/assemble.ts';
-import { extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
+import { type Annotation, rejectOthers } from '#extractors/annotations/annotation.ts';
+import { findQuote, tokenize } from '#extractors/annotations/quotes.ts';
+import { withSource } from '#extractors/annotators/contribution.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const lines = [

@@ -1,9 +1,9 @@
 // Gives the facts of a draft back as a tagger would: bare spans that know nothing of the rules' details.
-import { type Annotation, meetingFields, rejectOthers } from '../../../extractors/annotations/annotation.ts';
-import { factSpan, headingSpan } from '../../../extractors/annotations/spans.ts';
-import type { MinutesFacts } from '../../../extractors/assemble/facts.ts';
-import { sentencesIn } from '../../../extractors/text/sentences.ts';
-import type { Span } from '../../../extractors/text/span.ts';
+import { type Annotation, meetingFields, rejectOthers } from '#extractors/annotations/annotation.ts';
+import { factSpan, headingSpan } from '#extractors/annotations/spans.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export const rejectAll = (['heading', 'attendee', 'decision', 'vote', 'attachment', ...meetingFields] as const).map(
   (role) => rejectOthers(role, 'tagger'),

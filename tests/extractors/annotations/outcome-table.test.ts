@@ -1,12 +1,12 @@
 // One table gives every offline outcome, from a plain value.
 import { Visitor } from 'oxc-parser';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { LinkedMatter } from '../../../extractors/annotations/matter.ts';
-import { outcomeOf, outcomeRows } from '../../../extractors/annotations/outcome-table.ts';
-import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/workers/extract-pages.ts';
-import type { Profile } from '../../../schemas/learning/profile.ts';
-import { sourceFiles } from '../../architecture/source.ts';
-import { itemMinutes } from '../../facts/item-minutes.ts';
+import type { LinkedMatter } from '#extractors/annotations/matter.ts';
+import { outcomeOf, outcomeRows } from '#extractors/annotations/outcome-table.ts';
+import { extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import { sourceFiles } from '#tests/architecture/source.ts';
+import { itemMinutes } from '#tests/facts/item-minutes.ts';
 
 it.each<[LinkedMatter, string, string]>([
   [{ proposed: 'adopted' }, 'adopted', 'reader'],

@@ -1,17 +1,17 @@
 // A fact has the same details whichever source finds it, and follows the outline of the highest source.
 import { describe, expect, it } from 'vitest';
-import { type Annotation, rejectOthers } from '../../../extractors/annotations/annotation.ts';
-import { annotateFound, annotateInputs } from '../../../extractors/annotators/annotators.ts';
-import { draftRecord } from '../../../extractors/annotators/model/acceptance.ts';
-import { assemble } from '../../../extractors/assemble/assemble.ts';
-import type { Span } from '../../../extractors/text/span.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { anchorEdits } from '../../../pipeline/review/corrections/changes.ts';
-import { goldOf } from '../../../pipeline/review/corrections/gold.ts';
-import { extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { Profile } from '../../../schemas/learning/profile.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { type Annotation, rejectOthers } from '#extractors/annotations/annotation.ts';
+import { annotateFound, annotateInputs } from '#extractors/annotators/annotators.ts';
+import { draftRecord } from '#extractors/annotators/model/acceptance.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { documentOf } from '../typeset.ts';
 import { bareAnnotations, rejectAll } from './bare-annotations.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { documentOf } from '../typeset.ts';
 import { type Language, page, wording } from './closure-pages.ts';
 import { published } from './published.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { publicView } from '../../../pipeline/public/view.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import type { Code } from '../lexicons.ts';
 import { recordOf } from '../recorded.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
-import type { Minutes } from '../../../extractors/validation/record-build.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../../schemas/pages.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import type { Minutes } from '#extractors/validation/record-build.ts';
+import { extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import { minutesRecord } from '#schemas/record.ts';
 import { documentOf } from '../typeset.ts';
 import { type Language, page, wording } from './closure-pages.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { signalOf } from '../../../extractors/languages/closures/signals.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
+import { signalOf } from '#extractors/languages/closures/signals.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { documentOf } from '../typeset.ts';
 
 it.each([

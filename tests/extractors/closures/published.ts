@@ -1,7 +1,7 @@
 // Runs short minutes through extraction and the public view.
 import { expect } from 'vitest';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import { documentOf } from '../typeset.ts';
 import { type Language, page } from './closure-pages.ts';
 

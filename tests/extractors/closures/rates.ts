@@ -1,6 +1,6 @@
 // Each wording in fixtures/closures is read as the end of an item, and counts as a closure if the product withholds anything.
 import fs from 'node:fs';
-import { publicView } from '../../../pipeline/public/view.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import type { Code } from '../lexicons.ts';
 import { recordOf } from '../recorded.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { withheldItems } from '../../../extractors/privacy/closures/withheld.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import { asItems, typesetIn } from '../../facts/minutes-frames.ts';
+import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { asItems, typesetIn } from '#tests/facts/minutes-frames.ts';
 
 it('withholds a decision below the signatures if it follows a closed item', async () => {
   const ending = 'The meeting closed at 9 pm.\n\nSigned\n\nRESOLVED that the clerk be paid.';

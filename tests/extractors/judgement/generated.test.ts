@@ -1,14 +1,14 @@
 // What the judgement makes of real PDFs whose letters are wrong or drawn, read by the real reader.
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { type JudgedDocument, judgePages } from '../../../extractors/judgement/judgement.ts';
+import { type JudgedDocument, judgePages } from '#extractors/judgement/judgement.ts';
 import {
   outlinedText,
   permutedLetters,
   printedLines,
   soundLetters,
   unnamedLigatures,
-} from '../../../fixtures/hostile/wrong-letters.ts';
-import { openReadings, type Readings } from '../../fixtures/reading.ts';
+} from '#fixtures/hostile/wrong-letters.ts';
+import { openReadings, type Readings } from '#tests/fixtures/reading.ts';
 
 let readings: Readings;
 

@@ -1,7 +1,7 @@
 // One invented page a signal, and what is judged of it.
 import { describe, expect, it } from 'vitest';
-import { judgePages, type PageJudgement } from '../../../extractors/judgement/judgement.ts';
-import type { Box, OutlineRow, PageImage, PageModel, ReadDocument, Word } from '../../../schemas/pages.ts';
+import { judgePages, type PageJudgement } from '#extractors/judgement/judgement.ts';
+import type { Box, OutlineRow, PageImage, PageModel, ReadDocument, Word } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const prose = [

@@ -1,9 +1,9 @@
 // Words into how likely they are: the model of letters, and the tables it works with.
 import { describe, expect, it } from 'vitest';
-import { letterTableOf } from '../../../evaluation/letters/training.ts';
-import { letterModel, packedBits } from '../../../extractors/judgement/letter-model.ts';
-import { letterModels } from '../../../extractors/judgement/letter-models.ts';
-import { lexicons } from '../../../extractors/languages/languages.ts';
+import { letterTableOf } from '#evaluation/letters/training.ts';
+import { letterModel, packedBits } from '#extractors/judgement/letter-model.ts';
+import { letterModels } from '#extractors/judgement/letter-models.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
 
 const words = new Map(['banana', 'bandana', 'cabana', 'nab', 'ban', 'can'].map((word) => [word, 1]));
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { lexiconFor } from '../../../extractors/languages/closures/phrases.ts';
-import { lexicons } from '../../../extractors/languages/languages.ts';
+import { lexiconFor } from '#extractors/languages/closures/phrases.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
 import { faultsOf } from './language-faults.ts';
 
 describe('the check of a language', () => {

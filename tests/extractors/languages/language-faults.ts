@@ -1,12 +1,12 @@
 // A language's data → what is wrong with it that its type cannot say: phrases that never match, say two things, or nothing.
 
-import type { Language } from '../../../extractors/languages/language.ts';
-import { fold, withoutAccents } from '../../../extractors/text/folding.ts';
-import { Phrase } from '../../../extractors/text/phrases/phrase.ts';
-import { requiredKeysOf } from '../../../extractors/text/phrases/phrase-keys.ts';
-import { phrasePattern } from '../../../extractors/text/phrases/syntax.ts';
-import { hasKey, keyNumber, wordKeys } from '../../../extractors/text/phrases/word-keys.ts';
-import { outcome } from '../../../schemas/decision.ts';
+import type { Language } from '#extractors/languages/language.ts';
+import { fold, withoutAccents } from '#extractors/text/folding.ts';
+import { Phrase } from '#extractors/text/phrases/phrase.ts';
+import { requiredKeysOf } from '#extractors/text/phrases/phrase-keys.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import { hasKey, keyNumber, wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { outcome } from '#schemas/decision.ts';
 
 /** Outcomes that every language must be able to tell; `unknown` is said of those it cannot. */
 const outcomes = outcome.options.filter((told) => told !== 'unknown');

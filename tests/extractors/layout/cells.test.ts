@@ -1,7 +1,7 @@
 // Lines of a table's cells: which belong to one cell, which are read as columns, which are rows of their own.
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { ReadDocument, Word } from '../../../schemas/pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { ReadDocument, Word } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const bodyOf = (document: ReadDocument): string => {

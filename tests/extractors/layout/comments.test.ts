@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { column, type PlacedPage, placedDocument } from '../placed-text.ts';
 
 const minutes = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { extractPagesWithoutTagger } from '../../../pipeline/workers/extract-pages.ts';
+import { extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 import { type Lines, layoutOf, prose } from './placed.ts';
 

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pageEvidenceOf } from '../../../extractors/layout/evidence.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { roles, scoresPerRole, scoresPerToken } from '../../../extractors/tagger/labels.ts';
-import { installedNetwork, type Network } from '../../../pipeline/tagger/network.ts';
-import { extractDraft, extractPages, extractPagesWithoutTagger } from '../../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../../schemas/pages.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { pageEvidenceOf } from '#extractors/layout/evidence.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { roles, scoresPerRole, scoresPerToken } from '#extractors/tagger/labels.ts';
+import { extractDraft, extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
+import { installedNetwork, type Network } from '#pipeline/stages/tagger/network.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { column, type Placed, placedDocument } from '../placed-text.ts';
 import { markedRows, members, plainStyle, type TableStyle, tableMinutes, wordings } from '../table-minutes.ts';
 

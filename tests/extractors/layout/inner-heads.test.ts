@@ -1,6 +1,6 @@
 // Headings in bold inside one long paragraph.
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { documentOf } from '../typeset.ts';
 
 /** Blocks of a text in which `*` stands before each word in bold. */

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { evidenceOf } from '../../../extractors/layout/evidence.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { Layout } from '../../../extractors/layout/model.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Layout } from '#extractors/layout/model.ts';
 import { documentOf } from '../typeset.ts';
 
 const blocksOf = (layout: Layout) => layout.blocks.map((block) => layout.text.slice(block.start, block.end));

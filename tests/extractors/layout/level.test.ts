@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { levelled } from '../../../extractors/layout/level.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { levelled } from '#extractors/layout/level.ts';
 import { documentOf } from '../typeset.ts';
 
 const lines = [

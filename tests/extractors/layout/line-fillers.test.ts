@@ -1,6 +1,6 @@
 // Strokes that fill the lines of a text up.
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { documentOf } from '../typeset.ts';
 
 const bodyOf = (lines: readonly string[]) => {

@@ -1,7 +1,7 @@
 // Numbers that count the lines of a page in its margin.
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { Layout } from '../../../extractors/layout/model.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Layout } from '#extractors/layout/model.ts';
 import { documentOf } from '../typeset.ts';
 
 const bodyOf = ({ text, bodyEnd }: Layout) => text.slice(0, bodyEnd);

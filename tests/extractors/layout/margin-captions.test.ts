@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { documentOf } from '../typeset.ts';
 
 const blocksOf = (lines: readonly string[]) => {

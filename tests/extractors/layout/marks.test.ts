@@ -1,6 +1,6 @@
 // The marks of transcribers are not text.
 import { describe, expect, it } from 'vitest';
-import { textLayerOf } from '../../../pipeline/public/text-layer.ts';
+import { textLayerOf } from '#pipeline/public/text-layer.ts';
 import { bodyOf, layoutOf, prose } from './placed.ts';
 
 const read = (...lines: string[]) => bodyOf([...prose, ...lines]).slice(1);

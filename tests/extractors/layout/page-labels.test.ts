@@ -1,6 +1,6 @@
 // Headers and footers that are tall, or that no other page repeats.
 import { describe, expect, it } from 'vitest';
-import type { PageModel } from '../../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { type Lines, layoutOf, pageOf, prose } from './placed.ts';
 
 const furnitureOf = (...pages: (Lines | PageModel)[]): string[] =>

@@ -1,8 +1,8 @@
 // Builds pages from lines at exact positions, for tests that depend on sizes, styles and baselines.
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { Layout } from '../../../extractors/layout/model.ts';
-import type { PageModel, TextStyle, Word } from '../../../schemas/pages.ts';
-import { emptyInfo, emptyPageModel } from '../../empty-record.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { PageModel, TextStyle, Word } from '#schemas/pages.ts';
+import { emptyInfo, emptyPageModel } from '#tests/empty-record.ts';
 
 /** A character is half as wide as the font size, so `margin` to `edge` holds 60 of size 10. */
 const margin = 50;

@@ -1,8 +1,8 @@
 // Pages set in columns of print, as newspapers do.
 import { describe, expect, it } from 'vitest';
-import { printColumns } from '../../../extractors/layout/columns/print-columns.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { ReadDocument, Rule } from '../../../schemas/pages.ts';
+import { printColumns } from '#extractors/layout/columns/print-columns.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { ReadDocument, Rule } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const left = (n: number) => `The board was told of the ferry, ${n} a`;

@@ -1,7 +1,7 @@
 // Tables with printed lines between their rows, whose cells hold prose.
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { Box } from '../../../schemas/pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Box } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const row = (a: string, b: string, c: string) => `${a.padEnd(22)}${b.padEnd(30)}${c}`.trimEnd();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { isMisread, runningKey } from '../../../extractors/layout/furniture/running-keys.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { isMisread, runningKey } from '#extractors/layout/furniture/running-keys.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { recognised } from '../recognised.ts';
 import { documentOf } from '../typeset.ts';
 

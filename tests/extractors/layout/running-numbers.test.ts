@@ -1,6 +1,6 @@
 // Numbers between running lines.
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { documentOf } from '../typeset.ts';
 
 const page = (head: string, ...text: string[]) => [head, '', '', '', '', '', '', '', ...text];

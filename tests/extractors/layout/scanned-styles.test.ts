@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { recognised } from '../recognised.ts';
 import { documentOf } from '../typeset.ts';
 

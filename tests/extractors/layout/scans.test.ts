@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PageModel } from '../../../schemas/pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { bodyOf, type Lines, layoutOf, pageOf } from './placed.ts';
 
 const ocr = (page: PageModel): PageModel => ({

@@ -1,8 +1,8 @@
 // Columns beside the text that are none of it.
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { Layout } from '../../../extractors/layout/model.ts';
-import type { PageModel, ReadDocument, Rule } from '../../../schemas/pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { PageModel, ReadDocument, Rule } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const prose = 'The council was told of the work on the harbour.';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wordIssues } from '../../../extractors/validation/word-checks.ts';
+import { wordIssues } from '#extractors/validation/word-checks.ts';
 import { bodyOf, layoutOf } from './placed.ts';
 
 describe('a superscript', () => {

@@ -1,7 +1,7 @@
 // Text that keeps the line breaks of a handwritten minute book.
 import { describe, expect, it } from 'vitest';
-import { resolveAnchor } from '../../../extractors/annotations/anchor.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { resolveAnchor } from '#extractors/annotations/anchor.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { documentOf } from '../typeset.ts';
 
 const bodyOf = (...pages: string[][]) => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { anchorOf, resolveAnchor } from '../../../extractors/annotations/anchor.ts';
-import { placeBlocks, pointersInto } from '../../../extractors/annotators/model/pointers.ts';
+import { anchorOf, resolveAnchor } from '#extractors/annotations/anchor.ts';
+import { placeBlocks, pointersInto } from '#extractors/annotators/model/pointers.ts';
 import { bodyOf, full, type Lines, layoutOf, prose } from './placed.ts';
 
 const belowProse = (lines: Lines): string[] => bodyOf([...prose, ...lines]).slice(1);

@@ -1,6 +1,6 @@
 // Texts in capitals whose lines have wide gaps.
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
 import { documentOf } from '../typeset.ts';
 
 const blocksOf = (...lines: readonly string[]) => {

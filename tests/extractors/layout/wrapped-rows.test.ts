@@ -1,7 +1,7 @@
 // Table rows whose cells wrap: each cell is read whole, before the next.
 import { describe, expect, it } from 'vitest';
-import { resolveAnchor } from '../../../extractors/annotations/anchor.ts';
-import type { Box } from '../../../schemas/pages.ts';
+import { resolveAnchor } from '#extractors/annotations/anchor.ts';
+import type { Box } from '#schemas/pages.ts';
 import { bodyOf, layoutOf, pageOf } from './placed.ts';
 
 function cell(x: number, y: number, ...lines: string[]) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { contactsIn } from '../../../extractors/privacy/masks/contacts.ts';
-import { matchesIn, searchable } from '../../../extractors/privacy/masks/matches.ts';
+import { contactsIn } from '#extractors/privacy/masks/contacts.ts';
+import { matchesIn, searchable } from '#extractors/privacy/masks/matches.ts';
 
 const found = (text: string, language: string) =>
   contactsIn(text, language).map(({ start, end }) => text.slice(start, end));

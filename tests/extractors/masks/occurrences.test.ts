@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { matchesIn, searchable } from '../../../extractors/privacy/masks/matches.ts';
-import { merged, wholeWords } from '../../../extractors/privacy/masks/occurrences.ts';
+import { matchesIn, searchable } from '#extractors/privacy/masks/matches.ts';
+import { merged, wholeWords } from '#extractors/privacy/masks/occurrences.ts';
 
 const found = (quote: string, text: string, language = 'da') =>
   merged(matchesIn(searchable(text), quote, language)).map(({ start, end }) => text.slice(start, end));

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { matchesIn, searchable } from '../../../extractors/privacy/masks/matches.ts';
-import { merged } from '../../../extractors/privacy/masks/occurrences.ts';
-import { matchesOnPages } from '../../../extractors/privacy/masks/page-matches.ts';
-import type { Match } from '../../../extractors/privacy/masks/person-names.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { matchesIn, searchable } from '#extractors/privacy/masks/matches.ts';
+import { merged } from '#extractors/privacy/masks/occurrences.ts';
+import { matchesOnPages } from '#extractors/privacy/masks/page-matches.ts';
+import type { Match } from '#extractors/privacy/masks/person-names.ts';
 import { documentOf } from '../typeset.ts';
 
 const hiddenOf = (text: string, matches: Match[]) =>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { extractPages, extractPagesWithoutTagger } from '../../../pipeline/workers/extract-pages.ts';
+import { extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 import { meeting, recordsOf } from './samples.ts';
 

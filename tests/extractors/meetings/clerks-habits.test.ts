@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
-import { rowAt } from '../../../extractors/meetings/position.ts';
-import { rowTextOf } from '../../../extractors/meetings/rows.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { rowAt } from '#extractors/meetings/position.ts';
+import { rowTextOf } from '#extractors/meetings/rows.ts';
 import { documentOf } from '../typeset.ts';
 
 const months = ['Februar', 'Marts', 'April', 'Maj', 'Juni'];

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
-import { boundaryAt, isInRange, positionAt } from '../../../extractors/meetings/position.ts';
-import { sliceDocument } from '../../../extractors/meetings/slice.ts';
-import { planMeetings } from '../../../pipeline/edits/plan.ts';
-import { textLayerOf } from '../../../pipeline/public/text-layer.ts';
-import { extractMeetings } from '../../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../../schemas/pages.ts';
-import { emptyInfo } from '../../empty-record.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { boundaryAt, isInRange, positionAt } from '#extractors/meetings/position.ts';
+import { sliceDocument } from '#extractors/meetings/slice.ts';
+import { extractMeetings } from '#pipeline/jobs/workers/extract-pages.ts';
+import { textLayerOf } from '#pipeline/public/text-layer.ts';
+import { planMeetings } from '#pipeline/stages/edits/plan.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import { emptyInfo } from '#tests/empty-record.ts';
 import { type Placed, pageOf } from '../layout/placed.ts';
 import { recognised } from '../recognised.ts';
 

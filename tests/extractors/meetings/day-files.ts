@@ -1,5 +1,5 @@
 // Synthetic files with the meetings of one day. Each page has a footer of three lines in small type.
-import type { ReadDocument } from '../../../schemas/pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 
 export interface Page {

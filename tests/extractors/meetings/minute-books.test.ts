@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
-import { extractMeetings, extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../../schemas/pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { extractMeetings, extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const signatures = ['', 'Peder Vang', 'Mads Krogh', 'Ole Thomsen Lund', '', ''];

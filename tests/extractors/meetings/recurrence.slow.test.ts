@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
-import { rowAt, startOfFile } from '../../../extractors/meetings/position.ts';
-import { rowTextOf } from '../../../extractors/meetings/rows.ts';
-import { sliceDocument } from '../../../extractors/meetings/slice.ts';
-import { chanceOf } from '../../../fixtures/chance.ts';
-import { extractMeetings, extractPages } from '../../../pipeline/workers/extract-pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { rowAt, startOfFile } from '#extractors/meetings/position.ts';
+import { rowTextOf } from '#extractors/meetings/rows.ts';
+import { sliceDocument } from '#extractors/meetings/slice.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { extractMeetings, extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 import { closing, header, items, meeting } from './samples.ts';
 

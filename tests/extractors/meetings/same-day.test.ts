@@ -1,9 +1,9 @@
 // Files that hold all the meetings of one day, each with its title page and a footer of its own.
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
-import { firstHeader } from '../../../extractors/meetings/headers.ts';
-import { rowTextOf } from '../../../extractors/meetings/rows.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { firstHeader } from '#extractors/meetings/headers.ts';
+import { rowTextOf } from '#extractors/meetings/rows.ts';
 import { closedBusiness, dayFile, heading, type Page, rollCall, signed, sitting, talk } from './day-files.ts';
 import { slicesOf } from './samples.ts';
 

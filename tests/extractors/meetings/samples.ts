@@ -1,10 +1,10 @@
 // Synthetic minutes for building volumes, and the slices and records of a volume.
-import { rangesOf } from '../../../evaluation/volumes.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
-import { sliceDocument } from '../../../extractors/meetings/slice.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../../schemas/pages.ts';
+import { rangesOf } from '#evaluation/volumes.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { sliceDocument } from '#extractors/meetings/slice.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
 
 export const items = [
   '',

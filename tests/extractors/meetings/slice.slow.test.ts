@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { rangesOf } from '../../../evaluation/volumes.ts';
-import { turnedPage } from '../../../extractors/layout/geometry/rotation.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
-import { boundaryAt, comparePositions, positionAt } from '../../../extractors/meetings/position.ts';
-import { sliceDocument } from '../../../extractors/meetings/slice.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import type { PageModel, ReadDocument, Word } from '../../../schemas/pages.ts';
+import { rangesOf } from '#evaluation/volumes.ts';
+import { turnedPage } from '#extractors/layout/geometry/rotation.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { boundaryAt, comparePositions, positionAt } from '#extractors/meetings/position.ts';
+import { sliceDocument } from '#extractors/meetings/slice.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { PageModel, ReadDocument, Word } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 import { meeting, recordsOf, slicesOf } from './samples.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { findBoundaries } from '../../../extractors/meetings/boundaries.ts';
-import { extractMeetings } from '../../../pipeline/workers/extract-pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { findBoundaries } from '#extractors/meetings/boundaries.ts';
+import { extractMeetings } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 import { closing, header, items, meeting } from './samples.ts';
 

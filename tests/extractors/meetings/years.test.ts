@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withYears } from '../../../extractors/meetings/years.ts';
+import { withYears } from '#extractors/meetings/years.ts';
 
 /** `day/month`, then perhaps a year of two or four digits, and a weekday after `w`. */
 function dateOf(printed: string) {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { moneyIn } from '../../../extractors/parse/amounts/amounts.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
 import { type Code, lexiconOf } from '../lexicons.ts';
 
 interface Styles {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { moneyIn } from '../../../extractors/parse/amounts/amounts.ts';
-import { parseNumber } from '../../../extractors/parse/amounts/printed-numbers.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { parseNumber } from '#extractors/parse/amounts/printed-numbers.ts';
 import { lexiconOf } from '../lexicons.ts';
 
 describe('amounts of money', () => {

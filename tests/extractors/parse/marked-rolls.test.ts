@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { markedRollsIn } from '../../../extractors/parse/votes/marked-rolls.ts';
-import { fold } from '../../../extractors/text/folding.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { markedRollsIn } from '#extractors/parse/votes/marked-rolls.ts';
+import { fold } from '#extractors/text/folding.ts';
 import { lexiconOf } from '../lexicons.ts';
 import { documentOf } from '../typeset.ts';
 

@@ -1,8 +1,8 @@
 // A vote that a reviewer marks has its voters read from the text, without the tagger.
 import { expect, it } from 'vitest';
-import { voteAt } from '../../../extractors/parse/votes/vote-text.ts';
-import { extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
-import { itemMinutes } from '../../facts/item-minutes.ts';
+import { voteAt } from '#extractors/parse/votes/vote-text.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { itemMinutes } from '#tests/facts/item-minutes.ts';
 
 it.each([
   ['en', 'Recorded Vote: FOR Holm, Lund AGAINST Berg', 'Holm yes, Lund yes, Berg no'],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { lexicons } from '../../../extractors/languages/languages.ts';
-import { numberMark } from '../../../extractors/layout/number-marks.ts';
-import { fold } from '../../../extractors/text/folding.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { numberMark } from '#extractors/layout/number-marks.ts';
+import { fold } from '#extractors/text/folding.ts';
 
 const danish = lexicons.find(({ language }) => language.code === 'da');
 

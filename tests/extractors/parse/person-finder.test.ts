@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { personFinder } from '../../../extractors/parse/people/person-finder.ts';
-import type { Attendance } from '../../../schemas/record.ts';
-import { emptyPerson } from '../../empty-record.ts';
+import { personFinder } from '#extractors/parse/people/person-finder.ts';
+import type { Attendance } from '#schemas/record.ts';
+import { emptyPerson } from '#tests/empty-record.ts';
 
 const person = (id: string, name: string, verbatim = name): Attendance => ({ ...emptyPerson(id, name), verbatim });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { lexicons } from '../../../extractors/languages/languages.ts';
-import { assumedCurrency } from '../../../extractors/parse/amounts/shared-signs.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { assumedCurrency } from '#extractors/parse/amounts/shared-signs.ts';
 
 it.each([
   ['$900', 'CAD'],

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { voteBeside, voteColumnsIn } from '../../../extractors/parse/votes/vote-columns.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { voteBeside, voteColumnsIn } from '#extractors/parse/votes/vote-columns.ts';
 import { lexiconOf } from '../lexicons.ts';
 import { documentOf } from '../typeset.ts';
 

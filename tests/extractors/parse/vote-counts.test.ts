@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { countsIn } from '../../../extractors/parse/votes/counts.ts';
-import { lonePairIn } from '../../../extractors/parse/votes/lone-pairs.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { wordKeys } from '../../../extractors/text/phrases/word-keys.ts';
+import { countsIn } from '#extractors/parse/votes/counts.ts';
+import { lonePairIn } from '#extractors/parse/votes/lone-pairs.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
 import { lexiconOf } from '../lexicons.ts';
 
 describe('the numbers of a vote', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { voteTablesIn } from '../../../extractors/parse/votes/vote-tables.ts';
-import { fold } from '../../../extractors/text/folding.ts';
+import { voteTablesIn } from '#extractors/parse/votes/vote-tables.ts';
+import { fold } from '#extractors/text/folding.ts';
 import { type Code, lexiconOf } from '../lexicons.ts';
 
 function countsIn(code: Code, text: string) {

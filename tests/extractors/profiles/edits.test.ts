@@ -1,13 +1,13 @@
 // The editable lists of a profile work without any learned part.
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { withProfile } from '../../../extractors/annotators/profile/apply.ts';
-import { withVocabulary } from '../../../extractors/annotators/profile/vocabulary.ts';
-import { assemble } from '../../../extractors/assemble/assemble.ts';
-import type { Annotated } from '../../../extractors/assemble/draft.ts';
-import { statementsIn } from '../../../extractors/parse/statements/text-statements.ts';
-import { extractPages, extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
-import { type Profile, profile } from '../../../schemas/learning/profile.ts';
+import { withProfile } from '#extractors/annotators/profile/apply.ts';
+import { withVocabulary } from '#extractors/annotators/profile/vocabulary.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { statementsIn } from '#extractors/parse/statements/text-statements.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { type Profile, profile } from '#schemas/learning/profile.ts';
 import { documentOf } from '../typeset.ts';
 
 const lines = [

@@ -1,11 +1,11 @@
 // The weights of a profile move the tagger's scores, within limits. The network is a stub with chosen scores.
 import { expect, it } from 'vitest';
-import { adapterFor } from '../../../extractors/annotators/profile/residual/adapt.ts';
-import { bestValue, candidatesIn } from '../../../extractors/tagger/decode/candidates.ts';
-import { attributes, columnOf, roles, scoresPerRole, scoresPerToken } from '../../../extractors/tagger/labels.ts';
-import { windowsOf } from '../../../extractors/tagger/windows.ts';
-import { extractPages, extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
-import type { LinearModel, Profile } from '../../../schemas/learning/profile.ts';
+import { adapterFor } from '#extractors/annotators/profile/residual/adapt.ts';
+import { bestValue, candidatesIn } from '#extractors/tagger/decode/candidates.ts';
+import { attributes, columnOf, roles, scoresPerRole, scoresPerToken } from '#extractors/tagger/labels.ts';
+import { windowsOf } from '#extractors/tagger/windows.ts';
+import { extractPages, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { LinearModel, Profile } from '#schemas/learning/profile.ts';
 import { documentOf } from '../typeset.ts';
 
 const rules = await extractRuleFacts(documentOf(['The wardens saw the pier and the crane.']));

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { fingerprintOf, fingerprintSimilarity } from '../../../extractors/annotators/profile/template/fingerprint.ts';
-import { startGrouping } from '../../../extractors/annotators/profile/template/grouping.ts';
-import { worthReviewing } from '../../../extractors/annotators/profile/template/review.ts';
-import { selectProfile } from '../../../extractors/annotators/profile/template/selection.ts';
-import { templateOf, templateSimilarity } from '../../../extractors/annotators/profile/template/template.ts';
-import { template } from '../../../schemas/learning/template.ts';
+import { fingerprintOf, fingerprintSimilarity } from '#extractors/annotators/profile/template/fingerprint.ts';
+import { startGrouping } from '#extractors/annotators/profile/template/grouping.ts';
+import { worthReviewing } from '#extractors/annotators/profile/template/review.ts';
+import { selectProfile } from '#extractors/annotators/profile/template/selection.ts';
+import { templateOf, templateSimilarity } from '#extractors/annotators/profile/template/template.ts';
+import { template } from '#schemas/learning/template.ts';
 import {
   club,
   clubProfile,
@@ -13,7 +13,7 @@ import {
   layoutOf,
   trust,
   trustProfile,
-} from '../../pipeline/profiles/samples.ts';
+} from '#tests/pipeline/profiles/samples.ts';
 
 const of = (text: string) => fingerprintOf({ text });
 const word = (number: number) => String(number).replace(/\d/g, (digit) => 'abcdefghij'.charAt(Number(digit)));

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { lexiconFor } from '../../../extractors/languages/languages.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { matchesOnPages } from '../../../extractors/privacy/masks/page-matches.ts';
-import { keepsClosureWords } from '../../../extractors/spelling/closure-words.ts';
-import { withSpellingChecked } from '../../../extractors/spelling/spelling.ts';
-import { withDoubleL } from '../../../extractors/spelling/titles.ts';
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { matchesOnPages } from '#extractors/privacy/masks/page-matches.ts';
+import { keepsClosureWords } from '#extractors/spelling/closure-words.ts';
+import { withSpellingChecked } from '#extractors/spelling/spelling.ts';
+import { withDoubleL } from '#extractors/spelling/titles.ts';
 import { documentOf } from '../typeset.ts';
 import { checked, clogged, layers, linesOf, minutes, scans } from './pages.ts';
 

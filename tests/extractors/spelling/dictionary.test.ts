@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { lexiconFor, lexicons } from '../../../extractors/languages/languages.ts';
-import { dictionaryOf } from '../../../extractors/spelling/dictionary.ts';
-import { wordListOf } from '../../../pipeline/ocr/word-lists.ts';
+import { lexiconFor, lexicons } from '#extractors/languages/languages.ts';
+import { dictionaryOf } from '#extractors/spelling/dictionary.ts';
+import { wordListOf } from '#pipeline/readers/ocr/word-lists.ts';
 
 /** Words, with compounds and old spellings, and misreadings of them. */
 const samples = [

@@ -1,7 +1,7 @@
 // Invented minutes, as OCR reads them from clean and from worn type.
-import { withSpellingChecked } from '../../../extractors/spelling/spelling.ts';
-import { wordListOf } from '../../../pipeline/ocr/word-lists.ts';
-import type { PageModel } from '../../../schemas/pages.ts';
+import { withSpellingChecked } from '#extractors/spelling/spelling.ts';
+import { wordListOf } from '#pipeline/readers/ocr/word-lists.ts';
+import type { PageModel } from '#schemas/pages.ts';
 import { recognised } from '../recognised.ts';
 import { documentOf } from '../typeset.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Box, PageModel } from '../../../schemas/pages.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import { recognised } from '../recognised.ts';
 import { documentOf } from '../typeset.ts';
 import { checked, clogged, layers, minutes, scans } from './pages.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Chain, likelyRanges, type Range } from '../../../extractors/tagger/decode/crf.ts';
+import { type Chain, likelyRanges, type Range } from '#extractors/tagger/decode/crf.ts';
 
 /** Every set of disjoint ranges from a token on, with its odds. */
 function labellings(chain: Chain, first = 0): { ranges: Range[]; odds: number }[] {

@@ -1,7 +1,7 @@
 // Decoding, with scores that the test sets in place of the network's.
 import { describe, expect, it } from 'vitest';
-import { spansIn } from '../../../extractors/annotations/spans.ts';
-import { draftRecord } from '../../../extractors/annotators/model/acceptance.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { draftRecord } from '#extractors/annotators/model/acceptance.ts';
 import {
   type Attribute,
   attributes,
@@ -10,10 +10,10 @@ import {
   roles,
   scoresPerRole,
   scoresPerToken,
-} from '../../../extractors/tagger/labels.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import type { Network } from '../../../pipeline/tagger/network.ts';
-import { extractDraft, extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
+} from '#extractors/tagger/labels.ts';
+import { extractDraft, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { Network } from '#pipeline/stages/tagger/network.ts';
 import { documentOf } from '../typeset.ts';
 
 type Tag = [Role, string, Partial<Record<Attribute, string[]>>?];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { eraOf } from '../../../extractors/assemble/era.ts';
-import { extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
+import { eraOf } from '#extractors/assemble/era.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
 it.each([

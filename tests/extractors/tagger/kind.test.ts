@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Annotation } from '../../../extractors/annotations/annotation.ts';
-import { withTagged } from '../../../extractors/annotators/tagger.ts';
-import { assemble } from '../../../extractors/assemble/assemble.ts';
-import { extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
+import type { Annotation } from '#extractors/annotations/annotation.ts';
+import { withTagged } from '#extractors/annotators/tagger.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
 it('takes a vote for a sign of minutes only beside a decision', async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { listEntries, parentsOf } from '../../../extractors/tagger/features/lists.ts';
-import { extractRuleFacts } from '../../../pipeline/workers/extract-pages.ts';
+import { listEntries, parentsOf } from '#extractors/tagger/features/lists.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
 async function listsIn(...lines: string[]) {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { windowsOf } from '../../../extractors/tagger/windows.ts';
-import { extractPages, extractRuleFacts, segmentPages } from '../../../pipeline/workers/extract-pages.ts';
+import { windowsOf } from '#extractors/tagger/windows.ts';
+import { extractPages, extractRuleFacts, segmentPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const topics = ['harbour', 'school', 'bridge', 'library', 'market', 'orchard', 'playground'];

@@ -12,7 +12,7 @@ import {
   partCount,
   spacePartCount,
   wordCount,
-} from '../../../extractors/text/characters.ts';
+} from '#extractors/text/characters.ts';
 
 /** Texts of Latin, other alphabets, blanks of all kinds, signs and letters beyond the first plane. */
 const texts = fc

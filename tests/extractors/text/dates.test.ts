@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { calendarOf, findDates, nextDayAfter } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
-import { parseTime } from '../../../extractors/text/times.ts';
+import { calendarOf, findDates, nextDayAfter } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { parseTime } from '#extractors/text/times.ts';
 
 const english = calendarOf('en', null, {});
 const danish = calendarOf('da', 'dmy', { okt: 10 });

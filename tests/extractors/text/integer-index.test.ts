@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { IntegerIndex } from '../../../extractors/text/integer-index.ts';
+import { IntegerIndex } from '#extractors/text/integer-index.ts';
 
 describe('an index of integers', () => {
   const keys = fc.array(fc.oneof(fc.nat(50), fc.nat(2 ** 31 - 1)), { maxLength: 200, size: 'max' });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { skeletonOf, withDigits } from '../../../extractors/text/look-alikes.ts';
+import { skeletonOf, withDigits } from '#extractors/text/look-alikes.ts';
 
 describe('the skeleton of a word', () => {
   it.each([

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { lexicons } from '../../../extractors/languages/languages.ts';
-import { listParts, namesIn } from '../../../extractors/languages/names/names.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { listParts, namesIn } from '#extractors/languages/names/names.ts';
 
 const lexicon = (code: string) => {
   const found = lexicons.find(({ language }) => language.code === code);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { lexicons } from '../../../extractors/languages/languages.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { fixOcrErrors } from '../../../extractors/layout/ocr-correction.ts';
-import { fold } from '../../../extractors/text/folding.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { fixOcrErrors } from '#extractors/layout/ocr-correction.ts';
+import { fold } from '#extractors/text/folding.ts';
 import { recognised } from '../recognised.ts';
 import { documentOf } from '../typeset.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { findAllDates } from '../../../extractors/languages/dates/old-dates.ts';
-import { fallbackLexicon, lexicons } from '../../../extractors/languages/languages.ts';
-import { calendarOf } from '../../../extractors/text/dates.ts';
-import { fold } from '../../../extractors/text/folding.ts';
+import { findAllDates } from '#extractors/languages/dates/old-dates.ts';
+import { fallbackLexicon, lexicons } from '#extractors/languages/languages.ts';
+import { calendarOf } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
 
 function datesOf(code: string, text: string) {
   const lexicon = lexicons.find(({ language }) => language.code === code) ?? fallbackLexicon;

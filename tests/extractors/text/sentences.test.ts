@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type SentenceWords, sentencesIn } from '../../../extractors/text/sentences.ts';
-import { sliceOf } from '../../../extractors/text/span.ts';
+import { type SentenceWords, sentencesIn } from '#extractors/text/sentences.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { type Code, lexiconOf } from '../lexicons.ts';
 
 const words: SentenceWords = {

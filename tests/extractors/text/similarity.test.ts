@@ -1,13 +1,8 @@
 import * as fc from 'fast-check';
 import { LevenshteinDistance } from 'natural/lib/natural/distance/index.js';
 import { expect, it } from 'vitest';
-import { normaliseName, normaliseText, withoutDiacritics } from '../../../extractors/text/normalisation.ts';
-import {
-  diceCoefficient,
-  jaccardIndex,
-  overlapCoefficient,
-  withinOneEdit,
-} from '../../../extractors/text/similarity.ts';
+import { normaliseName, normaliseText, withoutDiacritics } from '#extractors/text/normalisation.ts';
+import { diceCoefficient, jaccardIndex, overlapCoefficient, withinOneEdit } from '#extractors/text/similarity.ts';
 
 it.each([
   ['ab', 'ba', 1, 1, 1],

@@ -6,10 +6,10 @@ import {
   identityTable,
   probability,
   withConfidence,
-} from '../../../extractors/confidence/confidence.ts';
-import { featuresIn } from '../../../extractors/confidence/features.ts';
-import { inventedGold } from '../../evaluation/invented.ts';
-import { recordFromGold } from '../../evaluation/specimen.ts';
+} from '#extractors/confidence/confidence.ts';
+import { featuresIn } from '#extractors/confidence/features.ts';
+import { inventedGold } from '#tests/evaluation/invented.ts';
+import { recordFromGold } from '#tests/evaluation/specimen.ts';
 
 const always = (share: number) => ({ intercept: Math.log(share / (1 - share)), weights: {} });
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { assemble } from '../../../extractors/assemble/assemble.ts';
-import type { MinutesFacts } from '../../../extractors/assemble/facts.ts';
-import { applyRules } from '../../../extractors/rules/rules.ts';
-import { validate } from '../../../extractors/validation/validate.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { applyRules } from '#extractors/rules/rules.ts';
+import { validate } from '#extractors/validation/validate.ts';
 import { englishText, segmentedText } from '../segmented-text.ts';
 
 const lines = [

@@ -1,15 +1,15 @@
 // What a record says about words that OCR was unsure of, and about handwriting.
 import { describe, expect, it } from 'vitest';
-import { countsText } from '../../../apps/cli/views/report-view.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { reportOn } from '../../../pipeline/intake/local/report.ts';
-import { identity } from '../../../pipeline/pdf/matrix.ts';
-import { pagePlans } from '../../../pipeline/public/pdf/page-plans.ts';
-import { qualityOf } from '../../../pipeline/store/records/quality.ts';
-import { summarise, summariseFile } from '../../../pipeline/store/records/summary.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import type { ReadDocument } from '../../../schemas/pages.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { countsText } from '#apps/cli/views/report-view.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { reportOn } from '#pipeline/jobs/intake/local/report.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { pagePlans } from '#pipeline/public/pdf/page-plans.ts';
+import { identity } from '#pipeline/readers/pdf/matrix.ts';
+import { qualityOf } from '#pipeline/store/records/quality.ts';
+import { summarise, summariseFile } from '#pipeline/store/records/summary.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { recognised } from '../recognised.ts';
 import { documentOf } from '../typeset.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { personalNumbersIn } from '../../../extractors/privacy/personal-numbers/personal-number-forms.ts';
+import { personalNumbersIn } from '#extractors/privacy/personal-numbers/personal-number-forms.ts';
 
 /** Made up to fit, or the registers' own examples. */
 const certain = [

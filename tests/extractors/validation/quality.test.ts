@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { assemble } from '../../../extractors/assemble/assemble.ts';
-import type { MinutesFacts } from '../../../extractors/assemble/facts.ts';
-import { applyRules } from '../../../extractors/rules/rules.ts';
-import { gradeOf } from '../../../extractors/validation/grade.ts';
-import { validate } from '../../../extractors/validation/validate.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import type { MinutesFacts } from '#extractors/assemble/facts.ts';
+import { applyRules } from '#extractors/rules/rules.ts';
+import { gradeOf } from '#extractors/validation/grade.ts';
+import { validate } from '#extractors/validation/validate.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { danishText, englishText, readAgain, segmentedText } from '../segmented-text.ts';
 import { documentOf } from '../typeset.ts';
 

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { poorPagesText } from '../../../apps/cli/views/report-view.ts';
-import { qualityOf } from '../../../pipeline/store/records/quality.ts';
-import { summarise } from '../../../pipeline/store/records/summary.ts';
-import type { Box } from '../../../schemas/pages.ts';
-import { openMeeting, readAs } from '../../pipeline/corrections/meeting.ts';
+import { poorPagesText } from '#apps/cli/views/report-view.ts';
+import { qualityOf } from '#pipeline/store/records/quality.ts';
+import { summarise } from '#pipeline/store/records/summary.ts';
+import type { Box } from '#schemas/pages.ts';
+import { openMeeting, readAs } from '#tests/pipeline/corrections/meeting.ts';
 
 it.each([
   [{}, /minutebook reread/],

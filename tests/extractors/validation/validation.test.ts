@@ -1,8 +1,8 @@
 // What a record says of itself: issues, coverage and grade of documents typeset for the purpose.
 import { describe, expect, it } from 'vitest';
-import { judgePages } from '../../../extractors/judgement/judgement.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import type { PageModel, ReadDocument, Word } from '../../../schemas/pages.ts';
+import { judgePages } from '#extractors/judgement/judgement.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { PageModel, ReadDocument, Word } from '#schemas/pages.ts';
 import { documentOf } from '../typeset.ts';
 
 const recordOf = async (document: ReadDocument) => (await extractPages(document)).record;

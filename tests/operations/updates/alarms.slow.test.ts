@@ -1,9 +1,9 @@
 // An update says what its outputs lack, for as long as they do.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import type { PushSummary } from '../../../exports/push/push.ts';
-import { problemsOfIndex } from '../../../operations/updates/output-problems.ts';
-import type { Checked } from '../../../pipeline/public/protected-store.ts';
+import type { PushSummary } from '#exports/push/push.ts';
+import { problemsOfIndex } from '#operations/updates/output-problems.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
 import { clerkIn, meetings } from './clerk.ts';
 
 it('fails while the website lacks a file without an answer, or a stored output is damaged', async () => {

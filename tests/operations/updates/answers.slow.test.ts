@@ -1,10 +1,10 @@
 // Which publication answer an update gives a file, and which imports make a source.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { isFrom } from '../../../operations/updates/sources.ts';
-import type { Place } from '../../../schemas/updates.ts';
-import { everyText } from '../../exports/site/publishing.ts';
-import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
+import { isFrom } from '#operations/updates/sources.ts';
+import type { Place } from '#schemas/updates.ts';
+import { everyText } from '#tests/exports/site/publishing.ts';
+import { sitePage, startCouncilSite } from '#tests/servers/council-site.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { meetings } from './clerk.ts';
 import { openDesk } from './desk.ts';

@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import { zipSync } from 'fflate';
 import { Client } from 'minio';
 import { expect, it, onTestFinished } from 'vitest';
-import { docx, paragraph, run as textRun } from '../../pipeline/formats/documents.ts';
-import { startS3 } from '../../servers/s3.ts';
+import { docx, paragraph, run as textRun } from '#tests/pipeline/formats/documents.ts';
+import { startS3 } from '#tests/servers/s3.ts';
 import { minutes, pdfOf } from '../revisions.ts';
 import { clerkIn, meetings } from './clerk.ts';
 

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import type { ResultOf } from '../../../operations/tasks/registry.ts';
-import { minutebook } from '../../apps/command.ts';
-import { scratchFolder } from '../../scratch.ts';
+import type { ResultOf } from '#operations/tasks/registry.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { scratchFolder } from '#tests/scratch.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 
 export const meetings = {

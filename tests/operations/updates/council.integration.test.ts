@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import Parser from 'rss-parser';
 import { expect, it, onTestFinished } from 'vitest';
-import { paths } from '../../../exports/site/paths.ts';
-import { end, start, until } from '../../apps/command.ts';
-import { everyText } from '../../exports/site/publishing.ts';
-import { startCouncilSite } from '../../servers/council-site.ts';
-import { meilisearchKey, startMeilisearch } from '../../servers/meilisearch.ts';
-import { indexContent, searchEnvironment } from '../../servers/search.ts';
+import { paths } from '#exports/site/paths.ts';
+import { end, start, until } from '#tests/apps/command.ts';
+import { everyText } from '#tests/exports/site/publishing.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
+import { meilisearchKey, startMeilisearch } from '#tests/servers/meilisearch.ts';
+import { indexContent, searchEnvironment } from '#tests/servers/search.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn, meetings } from './clerk.ts';
 

@@ -1,8 +1,8 @@
 // An archive in this process, with a folder for its deliveries.
-import { openArchive } from '../../../operations/archive/archive.ts';
-import type { InputOf } from '../../../operations/tasks/registry.ts';
-import { answerHistory } from '../../../pipeline/store/edits/publication-answers.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
+import { openArchive } from '#operations/archive/archive.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
+import { answerHistory } from '#pipeline/store/edits/publication-answers.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { clerkIn } from './clerk.ts';
 
 export async function openDesk() {

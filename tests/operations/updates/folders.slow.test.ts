@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import Parser from 'rss-parser';
 import { expect, it } from 'vitest';
-import { lockUpdates } from '../../../operations/updates/lock.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { end, hashesBelow, start, until } from '../../apps/command.ts';
-import { everyText, read } from '../../exports/site/publishing.ts';
-import { startMock } from '../../servers/mock.ts';
-import { completion } from '../../servers/model.ts';
+import { lockUpdates } from '#operations/updates/lock.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { end, hashesBelow, start, until } from '#tests/apps/command.ts';
+import { everyText, read } from '#tests/exports/site/publishing.ts';
+import { startMock } from '#tests/servers/mock.ts';
+import { completion } from '#tests/servers/model.ts';
 import { pdfOf } from '../revisions.ts';
 import { clerkIn, meetings } from './clerk.ts';
 

@@ -1,10 +1,10 @@
 // The sheet of sources, silence, and one request at a time for each host.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { isSilent } from '../../../operations/updates/silence.ts';
-import { readSourceSheet } from '../../../operations/updates/source-sheet.ts';
-import { bytesOf, WebClient } from '../../../sources/web/client.ts';
-import { startCouncilSite } from '../../servers/council-site.ts';
+import { isSilent } from '#operations/updates/silence.ts';
+import { readSourceSheet } from '#operations/updates/source-sheet.ts';
+import { bytesOf, WebClient } from '#sources/web/client.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
 import { clerkIn } from './clerk.ts';
 
 const place = 'https://example.org/a';

@@ -2,14 +2,14 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { siteFiles } from '../../../exports/site/folder/site-folder.ts';
-import { paths } from '../../../exports/site/paths.ts';
-import { listObjects } from '../../../pipeline/store/objects/s3/bucket.ts';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { end, makePdf, start } from '../../apps/command.ts';
-import { until } from '../../servers/cluster.ts';
-import { startCouncilSite } from '../../servers/council-site.ts';
-import { startS3 } from '../../servers/s3.ts';
+import { siteFiles } from '#exports/site/folder/site-folder.ts';
+import { paths } from '#exports/site/paths.ts';
+import { listObjects } from '#pipeline/store/objects/s3/bucket.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import { end, makePdf, start } from '#tests/apps/command.ts';
+import { until } from '#tests/servers/cluster.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
+import { startS3 } from '#tests/servers/s3.ts';
 import { minutes, type Wording } from '../revisions.ts';
 import { clerkIn } from './clerk.ts';
 

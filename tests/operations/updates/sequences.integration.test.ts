@@ -2,12 +2,12 @@
 // the website or in Meilisearch, nothing open is missing, each meeting counts once, and addresses stay.
 import fs from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { chanceOf } from '../../../fixtures/chance.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { everyText } from '#tests/exports/site/publishing.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
+import { startMeilisearch } from '#tests/servers/meilisearch.ts';
+import { indexContent, searchEnvironment } from '#tests/servers/search.ts';
 import { openArchive } from '../../../index.ts';
-import { everyText } from '../../exports/site/publishing.ts';
-import { startCouncilSite } from '../../servers/council-site.ts';
-import { startMeilisearch } from '../../servers/meilisearch.ts';
-import { indexContent, searchEnvironment } from '../../servers/search.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn } from './clerk.ts';
 

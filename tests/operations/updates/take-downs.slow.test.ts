@@ -1,10 +1,10 @@
 // What a council takes off its site leaves our public output, and no change of a file goes unnoticed.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { everyText } from '../../exports/site/publishing.ts';
-import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
-import { plainPdf } from '../../servers/firstagenda.ts';
-import { startMock } from '../../servers/mock.ts';
+import { everyText } from '#tests/exports/site/publishing.ts';
+import { sitePage, startCouncilSite } from '#tests/servers/council-site.ts';
+import { plainPdf } from '#tests/servers/firstagenda.ts';
+import { startMock } from '#tests/servers/mock.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn, meetings } from './clerk.ts';
 

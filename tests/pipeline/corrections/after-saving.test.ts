@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
-import { problemOf } from '../../../apps/server/problems.ts';
-import { MinutebookError } from '../../../pipeline/errors.ts';
-import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
-import { readInputs } from '../../../pipeline/store/edits/repository.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { disputedMinutes } from '../../assist/disputed.ts';
-import { archiveOf } from '../../assist/samples.ts';
+import { problemOf } from '#apps/server/problems.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { disputedMinutes } from '#tests/assist/disputed.ts';
+import { archiveOf } from '#tests/assist/samples.ts';
 
 it.each([
   ['before the correction is written', 0, 0],

@@ -1,6 +1,6 @@
 // A correction that was stored for an attachment's whole row keeps its effect now that the name is the title alone.
 import { expect, it } from 'vitest';
-import { correction } from '../../../schemas/edits/correction.ts';
+import { correction } from '#schemas/edits/correction.ts';
 import { add } from './guild.ts';
 import { openLines } from './meeting.ts';
 

@@ -1,10 +1,10 @@
 // An account may be called minutebook, like the author of the corrections that minutebook adds by itself.
 import { expect, it } from 'vitest';
-import { startOfFile } from '../../../extractors/meetings/position.ts';
-import { addedCorrection, unplacedMask } from '../../../pipeline/edits/added-corrections.ts';
-import { personalCorrections } from '../../../pipeline/edits/correction-origins.ts';
-import type { Change } from '../../../schemas/edits/correction.ts';
-import type { NewInput } from '../../../schemas/edits/input.ts';
+import { startOfFile } from '#extractors/meetings/position.ts';
+import { addedCorrection, unplacedMask } from '#pipeline/stages/edits/added-corrections.ts';
+import { personalCorrections } from '#pipeline/stages/edits/correction-origins.ts';
+import type { Change } from '#schemas/edits/correction.ts';
+import type { NewInput } from '#schemas/edits/input.ts';
 
 const close: Change = { op: 'close', role: 'heading', anchors: [] };
 const onPage = { ...startOfFile, y: 0.4 };

@@ -1,17 +1,17 @@
 // Stored edits keep their effect when OCR reads the same ink differently.
 import { describe, expect, it } from 'vitest';
-import { anchorOf } from '../../../extractors/annotations/anchor.ts';
-import { placeBlocks, pointersInto } from '../../../extractors/annotators/model/pointers.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { withLineInPlace } from '../../../pipeline/edits/line-in-place.ts';
-import { withLineNumbers } from '../../../pipeline/edits/printed-lines.ts';
-import { hasMovedLayer } from '../../../pipeline/ocr/postprocess/layer-places.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { correctedLine } from '../../../pipeline/review/corrections/lines.ts';
-import { lineChange } from '../../../schemas/edits/line-change.ts';
-import type { Box, PageModel } from '../../../schemas/pages.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import { anchorOf } from '#extractors/annotations/anchor.ts';
+import { placeBlocks, pointersInto } from '#extractors/annotators/model/pointers.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { correctedLine } from '#pipeline/jobs/review/corrections/lines.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { hasMovedLayer } from '#pipeline/readers/ocr/postprocess/layer-places.ts';
+import { withLineInPlace } from '#pipeline/stages/edits/line-in-place.ts';
+import { withLineNumbers } from '#pipeline/stages/edits/printed-lines.ts';
+import { lineChange } from '#schemas/edits/line-change.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 import { openLines, openMeeting, readAs } from './meeting.ts';
 
 type Scan = (page: PageModel) => PageModel;

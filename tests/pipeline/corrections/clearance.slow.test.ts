@@ -1,19 +1,19 @@
 // A clearance covers the words that were public when it was given, and unchecked pages wait for their release.
 import { describe, expect, it } from 'vitest';
-import { disclosureOf } from '../../../assist/reading/disclosure.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { prepareText } from '../../../extractors/outline/prepared-text.ts';
-import { segment } from '../../../extractors/outline/segment.ts';
-import { addedWords, wordsIn } from '../../../extractors/text/word-changes.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { publicDocumentOf } from '../../../pipeline/public/document.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { anchorEdits } from '../../../pipeline/review/corrections/changes.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import { type Change, correction, correctionVersion, type Edit } from '../../../schemas/edits/correction.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import { disclosureOf } from '#assist/reading/disclosure.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { prepareText } from '#extractors/outline/prepared-text.ts';
+import { segment } from '#extractors/outline/segment.ts';
+import { addedWords, wordsIn } from '#extractors/text/word-changes.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicDocumentOf } from '#pipeline/public/document.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { type Change, correction, correctionVersion, type Edit } from '#schemas/edits/correction.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import { minutesRecord } from '#schemas/record.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 const pages = [
   [

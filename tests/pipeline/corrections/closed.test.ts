@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { publicView } from '../../../pipeline/public/view.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { add } from './guild.ts';
 import { openLines, openMeeting } from './meeting.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Edit, FactValues } from '../../../schemas/edits/correction.ts';
+import type { Edit, FactValues } from '#schemas/edits/correction.ts';
 import { openMeeting } from './meeting.ts';
 
 const set = (values: FactValues, fact = 'i1.d1'): Edit => ({ op: 'set', fact, values });

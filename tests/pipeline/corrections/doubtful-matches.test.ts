@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { anchorEdits } from '../../../pipeline/review/corrections/changes.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import { type Change, correctionVersion, type Edit } from '../../../schemas/edits/correction.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { type Change, correctionVersion, type Edit } from '#schemas/edits/correction.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import { minutesRecord } from '#schemas/record.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 const pages = documentOf(
   [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { differencesBetween } from '../../../pipeline/reextract/differences.ts';
-import { goldOf } from '../../../pipeline/review/corrections/gold.ts';
-import type { Edit, FactRole, FactValues } from '../../../schemas/edits/correction.ts';
+import { differencesBetween } from '#pipeline/jobs/reextract/differences.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import type { Edit, FactRole, FactValues } from '#schemas/edits/correction.ts';
 import { add } from './guild.ts';
 import { openMeeting } from './meeting.ts';
 

@@ -1,10 +1,10 @@
 // Changes and deletes each kind of fact that the review app lists.
 import { describe, expect, it } from 'vitest';
-import { type FactKind, factsOf } from '../../../apps/review/document/facts/facts.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { correctionHistory } from '../../../pipeline/review/corrections/history.ts';
-import type { FactValues } from '../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { type FactKind, factsOf } from '#apps/review/document/facts/facts.ts';
+import { correctionHistory } from '#pipeline/jobs/review/corrections/history.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { openLines } from './meeting.ts';
 
 const lines = [

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { goldOf } from '../../../pipeline/review/corrections/gold.ts';
-import { correctionHistory } from '../../../pipeline/review/corrections/history.ts';
-import type { IssueCode } from '../../../schemas/codes.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import { correctionHistory } from '#pipeline/jobs/review/corrections/history.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { IssueCode } from '#schemas/codes.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { add } from './guild.ts';
 import { openMeeting } from './meeting.ts';
 

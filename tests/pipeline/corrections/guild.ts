@@ -1,8 +1,8 @@
 // PDFs of a template that the rules misread, and the edits with which a reviewer would correct them.
-import type { Edit, FactRole, FactValues } from '../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { makePdf } from '../../apps/command.ts';
-import { guildMinutes } from '../../learning/guild-minutes.ts';
+import type { Edit, FactRole, FactValues } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { makePdf } from '#tests/apps/command.ts';
+import { guildMinutes } from '#tests/learning/guild-minutes.ts';
 
 export const add = (role: FactRole, quote: string, values?: FactValues): Edit => ({
   op: 'add',

@@ -1,15 +1,15 @@
 // Pages that gave facts in an earlier release, and are detected as handwriting in a new extraction.
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { anchorEdits } from '../../../pipeline/review/corrections/changes.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { recognised } from '../../extractors/recognised.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { recognised } from '#tests/extractors/recognised.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 const minutes = [
   'Minutes of the Hollowbrook Parish Council',

@@ -1,10 +1,10 @@
 // Words that OCR read through a marker stay out of public output until a person decides.
 import { expect, it } from 'vitest';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { markedPlaces } from '../../../pipeline/public/markers.ts';
-import { restrictionsOf } from '../../../pipeline/public/restrictions.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { markedPlaces } from '#pipeline/public/markers.ts';
+import { restrictionsOf } from '#pipeline/public/restrictions.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { openMeeting, readAs } from './meeting.ts';
 
 const marked = { underMarker: true } as const;

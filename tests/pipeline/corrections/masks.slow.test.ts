@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { disclosureOf } from '../../../assist/reading/disclosure.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { prepareText } from '../../../extractors/outline/prepared-text.ts';
-import { segment } from '../../../extractors/outline/segment.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { anchorEdits } from '../../../pipeline/review/corrections/changes.ts';
-import { maskSuggestions } from '../../../pipeline/review/corrections/mask-suggestions.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import { type Change, correctionVersion, type Edit } from '../../../schemas/edits/correction.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import { disclosureOf } from '#assist/reading/disclosure.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { prepareText } from '#extractors/outline/prepared-text.ts';
+import { segment } from '#extractors/outline/segment.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { maskSuggestions } from '#pipeline/jobs/review/corrections/mask-suggestions.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { type Change, correctionVersion, type Edit } from '#schemas/edits/correction.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import { minutesRecord } from '#schemas/record.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 const lines = [
   'Minutes of the Hollowbrook Parish Council',

@@ -1,13 +1,13 @@
 // Corrects typeset minutes in this process, without a store.
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { anchorEdits } from '../../../pipeline/review/corrections/changes.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import { correctionVersion, type Edit } from '../../../schemas/edits/correction.ts';
-import type { DocumentInput } from '../../../schemas/edits/input.ts';
-import type { Profile } from '../../../schemas/learning/profile.ts';
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { minutesRecord } from '../../../schemas/record.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { correctionVersion, type Edit } from '#schemas/edits/correction.ts';
+import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
+import { minutesRecord } from '#schemas/record.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 const lines = [
   'Minutes of the Hollowbrook Parish Council',

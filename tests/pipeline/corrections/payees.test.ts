@@ -1,8 +1,8 @@
 // A reviewer sets a payee, and masks and closures reach it.
 import { expect, it } from 'vitest';
-import { publicView } from '../../../pipeline/public/view.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { openLines } from './meeting.ts';
 
 const open = (...business: string[]) =>

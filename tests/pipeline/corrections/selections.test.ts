@@ -1,7 +1,7 @@
 // What a selection of whole words becomes, with its line breaks and punctuation.
 import { expect, it } from 'vitest';
-import { unwrapped } from '../../../extractors/languages/names/wrapped-names.ts';
-import { withoutPunctuation } from '../../../pipeline/review/corrections/selection.ts';
+import { unwrapped } from '#extractors/languages/names/wrapped-names.ts';
+import { withoutPunctuation } from '#pipeline/jobs/review/corrections/selection.ts';
 import { add } from './guild.ts';
 import { openLines } from './meeting.ts';
 

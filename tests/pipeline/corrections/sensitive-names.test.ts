@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { exposedPeople } from '../../../extractors/privacy/masks/subjects.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { peopleToProtect } from '../../../pipeline/review/corrections/people.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { Code } from '../../extractors/lexicons.ts';
-import { minutesWith } from '../../extractors/recorded.ts';
+import { exposedPeople } from '#extractors/privacy/masks/subjects.ts';
+import { peopleToProtect } from '#pipeline/jobs/review/corrections/people.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { Code } from '#tests/extractors/lexicons.ts';
+import { minutesWith } from '#tests/extractors/recorded.ts';
 import { openLines } from './meeting.ts';
 
 async function found(code: Code, sentence: string) {

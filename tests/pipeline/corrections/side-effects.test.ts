@@ -1,8 +1,8 @@
 // A correction changes what it says, and leaves no other fact false or missing.
 import { describe, expect, it } from 'vitest';
-import { isUnknownAmount } from '../../../catalogue/rows/unknown-amounts.ts';
-import type { Edit, FactValues } from '../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { isUnknownAmount } from '#catalogue/rows/unknown-amounts.ts';
+import type { Edit, FactValues } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { openLines } from './meeting.ts';
 
 const open = (...business: string[]) =>

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { add } from './guild.ts';
 import { openLines } from './meeting.ts';
 

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
+import { correctionHistory, lastUndoable } from '#pipeline/jobs/review/corrections/history.ts';
 import {
   addProfiles,
   currentProfiles,
   findProfile,
   replaceProfile,
   rollBackProfile,
-} from '../../../pipeline/profiles/repository.ts';
-import { correctionHistory, lastUndoable } from '../../../pipeline/review/corrections/history.ts';
-import { appendInput, readInputs } from '../../../pipeline/store/edits/repository.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+} from '#pipeline/stages/profiles/repository.ts';
+import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
 
 it.each([
   ['2.0.0', 'upgrade_required'],

@@ -1,11 +1,11 @@
 // The topic of a decision comes from a language model or a reviewer.
 import { expect, it } from 'vitest';
-import { annotateFound, annotateInputs } from '../../../extractors/annotators/annotators.ts';
-import { assemble } from '../../../extractors/assemble/assemble.ts';
-import { anchorEdits } from '../../../pipeline/review/corrections/changes.ts';
-import { extractWithCandidates } from '../../../pipeline/workers/extract-pages.ts';
-import { type Edit, latestCorrectionVersion } from '../../../schemas/edits/correction.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import { annotateFound, annotateInputs } from '#extractors/annotators/annotators.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractWithCandidates } from '#pipeline/jobs/workers/extract-pages.ts';
+import { type Edit, latestCorrectionVersion } from '#schemas/edits/correction.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 import { openLines, openMeeting } from './meeting.ts';
 
 const lines = [

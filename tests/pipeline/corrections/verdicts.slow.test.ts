@@ -1,9 +1,9 @@
 // A verdict on a sum is an edit of that sum alone.
 import { describe, expect, it } from 'vitest';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { confirmerOf } from '../../../schemas/confirmation.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { confirmerOf } from '#schemas/confirmation.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { openLines } from './meeting.ts';
 
 const open = (...business: string[]) =>

@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { type Zippable, zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { openSource } from '../../../pipeline/intake/files/open.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { openSource } from '#pipeline/jobs/intake/files/open.ts';
 import { folderWith, image } from './folder.ts';
 
 const pdf = (text: string) => Buffer.from(`%PDF-${text}`);

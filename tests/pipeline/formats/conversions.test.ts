@@ -1,11 +1,11 @@
 // Importing a scan that an older decoder has converted.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { openSource } from '../../../pipeline/intake/files/open.ts';
-import { appendInput, readInputs } from '../../../pipeline/store/edits/repository.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import { openSource } from '#pipeline/jobs/intake/files/open.ts';
+import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { sha256 } from '../samples.ts';
 import { folderWith, image } from './folder.ts';
 

@@ -2,16 +2,16 @@
 import fs from 'node:fs';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { metadataIn, suppliedBy } from '../../../extractors/annotators/metadata/state.ts';
-import { pageXml, writeFiles } from '../../../fixtures/transcribed/formats.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { findingAidFrom, type MetadataOptions } from '../../../pipeline/edits/metadata/finding-aid.ts';
-import { type ListingOptions, listSources } from '../../../pipeline/intake/files/listing.ts';
-import { eachNewContent } from '../../../pipeline/intake/local/entries.ts';
-import { readInputs } from '../../../pipeline/store/edits/repository.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import type { Replacement } from '../../../schemas/replacement.ts';
+import { metadataIn, suppliedBy } from '#extractors/annotators/metadata/state.ts';
+import { pageXml, writeFiles } from '#fixtures/transcribed/formats.ts';
+import { type ListingOptions, listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { eachNewContent } from '#pipeline/jobs/intake/local/entries.ts';
+import { findingAidFrom, type MetadataOptions } from '#pipeline/stages/edits/metadata/finding-aid.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import type { Replacement } from '#schemas/replacement.ts';
 import { folderWith, image } from './folder.ts';
 
 const [jpeg, png, jp2] = [image('exif-rotated.jpg'), image('transparent.png'), image('grey.jp2')];

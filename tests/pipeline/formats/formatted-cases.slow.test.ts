@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { notPdfError, type TextFormat, textFormatOf } from '../../../pipeline/formats/formats.ts';
-import { readFormatted } from '../../../pipeline/formats/sandboxed/formatted/read.ts';
+import { notPdfError, type TextFormat, textFormatOf } from '#pipeline/readers/formats/formats.ts';
+import { readFormatted } from '#pipeline/readers/formats/sandboxed/formatted/read.ts';
 import { docx, inList, paragraph, run, tei } from './documents.ts';
 import { folderWith } from './folder.ts';
 

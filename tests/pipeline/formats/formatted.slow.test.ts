@@ -3,11 +3,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { openReaderPool } from '../../../pipeline/formats/pdf-reader/pool.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { openSource } from '../../../pipeline/intake/files/open.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { openSource } from '#pipeline/jobs/intake/files/open.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
 import { docx, paragraph, tei } from './documents.ts';
 import { folderWith } from './folder.ts';
 

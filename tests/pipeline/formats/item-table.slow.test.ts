@@ -1,7 +1,7 @@
 // A saved web page whose meeting is a table with one row for each item.
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { minutebook } from '../../apps/command.ts';
+import { minutebook } from '#tests/apps/command.ts';
 import { folderWith } from './folder.ts';
 
 const table = [

@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { wrapScan } from '../../../pipeline/formats/sandboxed/scan.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { ocrLimits } from '../../../pipeline/limits.ts';
-import { pageImage } from '../../../pipeline/ocr/render/page-image.ts';
-import { openDrawable } from '../../../pipeline/ocr/render/pdf-drawing.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { wrapScan } from '#pipeline/readers/formats/sandboxed/scan.ts';
+import { pageImage } from '#pipeline/readers/ocr/render/page-image.ts';
+import { openDrawable } from '#pipeline/readers/ocr/render/pdf-drawing.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
 import { sha256 } from '../samples.ts';
 import { folderWith, image } from './folder.ts';
 

@@ -3,10 +3,10 @@ import { PDFDocument } from '@cantoo/pdf-lib';
 import * as fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { folderOfPages, joinedFolders } from '../../../pipeline/formats/page-folders.ts';
-import { gapsIn, inNaturalOrder } from '../../../pipeline/formats/page-order.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
-import { openSource } from '../../../pipeline/intake/files/open.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
+import { openSource } from '#pipeline/jobs/intake/files/open.ts';
+import { folderOfPages, joinedFolders } from '#pipeline/readers/formats/page-folders.ts';
+import { gapsIn, inNaturalOrder } from '#pipeline/readers/formats/page-order.ts';
 import { folderWith, image } from './folder.ts';
 
 const [photo, png, tiff, twoPages] = [

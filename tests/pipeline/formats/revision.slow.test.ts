@@ -1,17 +1,17 @@
 // Revising the stored PDF of a text from the file that is attached to it.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { judgePages } from '../../../extractors/judgement/judgement.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { readTypesetPdf } from '../../../pipeline/formats/pdf-reader/typeset-reading.ts';
-import { formattedPages } from '../../../pipeline/formats/sandboxed/formatted/pages.ts';
-import { parseFormatted } from '../../../pipeline/formats/sandboxed/formatted/read.ts';
-import { revise } from '../../../pipeline/formats/sandboxed/revision/revise.ts';
-import { storedPages, streamsOf } from '../../../pipeline/formats/sandboxed/revision/stored-pdf.ts';
-import { textPdf } from '../../../pipeline/formats/sandboxed/text-pdf.ts';
-import { readLimits } from '../../../pipeline/limits.ts';
-import { pagesNeedingOcr } from '../../../pipeline/stages/ocr.ts';
-import type { PageModel } from '../../../schemas/pages.ts';
+import { judgePages } from '#extractors/judgement/judgement.ts';
+import { readTypesetPdf } from '#pipeline/readers/formats/pdf-reader/typeset-reading.ts';
+import { formattedPages } from '#pipeline/readers/formats/sandboxed/formatted/pages.ts';
+import { parseFormatted } from '#pipeline/readers/formats/sandboxed/formatted/read.ts';
+import { revise } from '#pipeline/readers/formats/sandboxed/revision/revise.ts';
+import { storedPages, streamsOf } from '#pipeline/readers/formats/sandboxed/revision/stored-pdf.ts';
+import { textPdf } from '#pipeline/readers/formats/sandboxed/text-pdf.ts';
+import { pagesNeedingOcr } from '#pipeline/stages/ocr.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { readLimits } from '#pipeline/system/limits.ts';
+import type { PageModel } from '#schemas/pages.ts';
 
 /** As if an earlier release had read `attached` as `read`. */
 async function stored(read: string, attached = read) {

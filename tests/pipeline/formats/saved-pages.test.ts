@@ -1,12 +1,12 @@
 // What revised pages read of web pages and Word files that the stored pages do not.
 import { describe, expect, it } from 'vitest';
-import { detectLanguage } from '../../../extractors/languages/detection.ts';
-import { lexicons } from '../../../extractors/languages/languages.ts';
-import { fileSizeAtEnd } from '../../../extractors/parse/items/file-size.ts';
-import { readHtml } from '../../../pipeline/formats/sandboxed/formatted/html/read.ts';
-import { type Block, paragraphsIn, plainText } from '../../../pipeline/formats/sandboxed/formatted/model.ts';
-import { formattedPages } from '../../../pipeline/formats/sandboxed/formatted/pages.ts';
-import { readDocx } from '../../../pipeline/formats/sandboxed/formatted/word/docx.ts';
+import { detectLanguage } from '#extractors/languages/detection.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { fileSizeAtEnd } from '#extractors/parse/items/file-size.ts';
+import { readHtml } from '#pipeline/readers/formats/sandboxed/formatted/html/read.ts';
+import { type Block, paragraphsIn, plainText } from '#pipeline/readers/formats/sandboxed/formatted/model.ts';
+import { formattedPages } from '#pipeline/readers/formats/sandboxed/formatted/pages.ts';
+import { readDocx } from '#pipeline/readers/formats/sandboxed/formatted/word/docx.ts';
 import { docx, fieldMark, paragraph, run, table, withMargin } from './documents.ts';
 
 const textOf = (blocks: readonly Block[] = []) =>

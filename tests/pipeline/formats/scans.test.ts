@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import { inflateSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import type { PageImage } from '../../../pipeline/formats/sandboxed/page-image.ts';
-import { pngPage } from '../../../pipeline/formats/sandboxed/png.ts';
-import { wrapScan } from '../../../pipeline/formats/sandboxed/scan.ts';
-import { tiffPages } from '../../../pipeline/formats/sandboxed/tiff.ts';
+import type { PageImage } from '#pipeline/readers/formats/sandboxed/page-image.ts';
+import { pngPage } from '#pipeline/readers/formats/sandboxed/png.ts';
+import { wrapScan } from '#pipeline/readers/formats/sandboxed/scan.ts';
+import { tiffPages } from '#pipeline/readers/formats/sandboxed/tiff.ts';
 import { sha256 } from '../samples.ts';
 import { folderWith, image } from './folder.ts';
 

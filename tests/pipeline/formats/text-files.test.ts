@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { writeFiles } from '../../../fixtures/transcribed/formats.ts';
-import { listSources } from '../../../pipeline/intake/files/listing.ts';
+import { writeFiles } from '#fixtures/transcribed/formats.ts';
+import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
 
 const minutes = {
   'a/index.html': '<h1>Parish Council</h1><p>Meeting held on 4 March 1893.<p>It was resolved that the pump be sold.',

@@ -4,10 +4,10 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { minutebook } from '../../apps/command.ts';
-import { minutes, openOffice, pdfOf } from '../../operations/revisions.ts';
-import { scratchFolder } from '../../scratch.ts';
-import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { minutes, openOffice, pdfOf } from '#tests/operations/revisions.ts';
+import { scratchFolder } from '#tests/scratch.ts';
+import { sitePage, startCouncilSite } from '#tests/servers/council-site.ts';
 
 const options = { jobs: 1, ocr: 'never', alreadyPublic: true } as const;
 const [december, january] = await Promise.all([pdfOf(), pdfOf({ day: '14 January 2025', subject: 'pond' })]);

@@ -1,10 +1,10 @@
 // What is read, left out and withheld of HTML, Markdown and TEI.
 import { describe, expect, it } from 'vitest';
-import { readHtml } from '../../../pipeline/formats/sandboxed/formatted/html/read.ts';
-import { readMarkdown } from '../../../pipeline/formats/sandboxed/formatted/markdown.ts';
-import { type FormattedText, paragraphsIn, plainText } from '../../../pipeline/formats/sandboxed/formatted/model.ts';
-import { readTei } from '../../../pipeline/formats/sandboxed/formatted/tei.ts';
-import { decodePlainText, plainTextPages } from '../../../pipeline/formats/sandboxed/plain-text.ts';
+import { readHtml } from '#pipeline/readers/formats/sandboxed/formatted/html/read.ts';
+import { readMarkdown } from '#pipeline/readers/formats/sandboxed/formatted/markdown.ts';
+import { type FormattedText, paragraphsIn, plainText } from '#pipeline/readers/formats/sandboxed/formatted/model.ts';
+import { readTei } from '#pipeline/readers/formats/sandboxed/formatted/tei.ts';
+import { decodePlainText, plainTextPages } from '#pipeline/readers/formats/sandboxed/plain-text.ts';
 import { tei } from './documents.ts';
 import { block, hiding, inline, ruled, showing } from './web-styles.ts';
 

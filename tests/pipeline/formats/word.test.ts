@@ -1,9 +1,9 @@
 // What a reader sees of a Word document: its effective formatting, forms, numbers and markings.
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { paragraphsIn, plainText } from '../../../pipeline/formats/sandboxed/formatted/model.ts';
-import { parseFormatted } from '../../../pipeline/formats/sandboxed/formatted/read.ts';
-import { relevantMarkings } from '../../../pipeline/formats/sandboxed/revision/markings.ts';
+import { paragraphsIn, plainText } from '#pipeline/readers/formats/sandboxed/formatted/model.ts';
+import { parseFormatted } from '#pipeline/readers/formats/sandboxed/formatted/read.ts';
+import { relevantMarkings } from '#pipeline/readers/formats/sandboxed/revision/markings.ts';
 import { docx, dropDown, fieldMark, inList, paragraph, run, table, watermark, withMargin } from './documents.ts';
 
 const read = async (file: Uint8Array) => (await parseFormatted(Buffer.from(file), 'docx')).text;

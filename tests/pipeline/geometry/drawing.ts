@@ -3,9 +3,9 @@ import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import PDFDocument from 'pdfkit';
 import { beforeAll } from 'vitest';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import type { PageModel } from '../../../schemas/pages.ts';
-import { openReadings, type Readings } from '../../fixtures/reading.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { PageModel } from '#schemas/pages.ts';
+import { openReadings, type Readings } from '#tests/fixtures/reading.ts';
 
 export type Pdf = PDFKit.PDFDocument;
 

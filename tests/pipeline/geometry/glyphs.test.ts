@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
-import { symbolTable, symbolText } from '../../../pipeline/pdf/text/symbol-fonts.ts';
+import { content, onePage } from '#fixtures/hostile/raw-pdf.ts';
+import { symbolTable, symbolText } from '#pipeline/readers/pdf/text/symbol-fonts.ts';
 import { type Printed, run, wordsPrinted } from '../pdf/printed.ts';
 import { extractDrawn, type Pdf, put, read, rotate, useReader, write } from './drawing.ts';
 

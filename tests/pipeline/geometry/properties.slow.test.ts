@@ -2,9 +2,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { goldenCases, goldenFolder } from '../../../fixtures/golden.ts';
-import type { PageModel } from '../../../schemas/pages.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
+import { goldenCases, goldenFolder } from '#fixtures/golden.ts';
+import type { PageModel } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { extractDrawn, type Pdf, put, read, redraw, rotate, useReader, watermark } from './drawing.ts';
 
 useReader();

@@ -1,12 +1,12 @@
 import { createRequire } from 'node:module';
 import { createCanvas, GlobalFonts, type SKRSContext2D } from '@napi-rs/canvas';
 import { afterAll, expect, it } from 'vitest';
-import { openTesseractJs } from '../../../pipeline/ocr/engine/tesseract-js.ts';
-import { wordsInPoints } from '../../../pipeline/ocr/postprocess/line-words.ts';
-import { greyOf } from '../../../pipeline/ocr/preprocess/grey-image.ts';
-import { readImage, tesseractReader } from '../../../pipeline/ocr/read-image.ts';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
-import { emptyInfo, emptyPageModel } from '../../empty-record.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { openTesseractJs } from '#pipeline/readers/ocr/engine/tesseract-js.ts';
+import { wordsInPoints } from '#pipeline/readers/ocr/postprocess/line-words.ts';
+import { greyOf } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { readImage, tesseractReader } from '#pipeline/readers/ocr/read-image.ts';
+import { emptyInfo, emptyPageModel } from '#tests/empty-record.ts';
 
 GlobalFonts.registerFromPath(
   createRequire(import.meta.url).resolve('pdfjs-dist/standard_fonts/LiberationSans-Regular.ttf'),

@@ -1,10 +1,10 @@
 // The reader alone recovers glyphs from their names and from the font's tables.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { withBrokenFont } from '../../../fixtures/hostile/broken-font.ts';
-import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
-import { occurrencesIn } from '../../../pipeline/ocr/glyphs/occurrences.ts';
-import type { PageModel } from '../../../schemas/pages.ts';
-import { openReadings, type Readings } from '../../fixtures/reading.ts';
+import { withBrokenFont } from '#fixtures/hostile/broken-font.ts';
+import { content, onePage } from '#fixtures/hostile/raw-pdf.ts';
+import { occurrencesIn } from '#pipeline/readers/ocr/glyphs/occurrences.ts';
+import type { PageModel } from '#schemas/pages.ts';
+import { openReadings, type Readings } from '#tests/fixtures/reading.ts';
 
 let readings: Readings;
 beforeAll(async () => {

@@ -1,9 +1,9 @@
 // What the reader makes of ActualText, of spaces that map to a character, and of uneven kerning.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { withBrokenFont } from '../../../fixtures/hostile/broken-font.ts';
-import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
-import type { Word } from '../../../schemas/pages.ts';
-import { openReadings, type Readings } from '../../fixtures/reading.ts';
+import { withBrokenFont } from '#fixtures/hostile/broken-font.ts';
+import { content, onePage } from '#fixtures/hostile/raw-pdf.ts';
+import type { Word } from '#schemas/pages.ts';
+import { openReadings, type Readings } from '#tests/fixtures/reading.ts';
 
 let readings: Readings;
 beforeAll(async () => {

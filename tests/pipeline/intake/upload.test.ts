@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { labelOf, saveUpload } from '../../../pipeline/intake/upload.ts';
+import { labelOf, saveUpload } from '#pipeline/jobs/intake/upload.ts';
 import { sha256 } from '../samples.ts';
 
 async function* pieces(...texts: string[]): AsyncIterable<Uint8Array> {

@@ -1,8 +1,8 @@
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { parseDate } from '../../../pipeline/edits/metadata/dates.ts';
-import { readSheet } from '../../../pipeline/edits/metadata/sheet.ts';
-import { strictValues } from '../../../pipeline/edits/metadata/values.ts';
+import { parseDate } from '#pipeline/stages/edits/metadata/dates.ts';
+import { readSheet } from '#pipeline/stages/edits/metadata/sheet.ts';
+import { strictValues } from '#pipeline/stages/edits/metadata/values.ts';
 
 async function read(content: string | Uint8Array) {
   const warnings: string[] = [];

@@ -1,8 +1,8 @@
 // Discs beside lines of print.
 import { describe, expect, it } from 'vitest';
-import type { HocrLine } from '../../../pipeline/ocr/engine/hocr.ts';
-import { withBullets } from '../../../pipeline/ocr/postprocess/bullets.ts';
-import type { Blob } from '../../../pipeline/ocr/preprocess/blobs.ts';
+import type { HocrLine } from '#pipeline/readers/ocr/engine/hocr.ts';
+import { withBullets } from '#pipeline/readers/ocr/postprocess/bullets.ts';
+import type { Blob } from '#pipeline/readers/ocr/preprocess/blobs.ts';
 
 const resolution = 200;
 

@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { ocrLimits } from '../../../pipeline/limits.ts';
-import { withCache } from '../../../pipeline/ocr/engine/cached.ts';
-import type { Engine } from '../../../pipeline/ocr/engine/engine.ts';
-import { processPage } from '../../../pipeline/ocr/process-page.ts';
+import { withCache } from '#pipeline/readers/ocr/engine/cached.ts';
+import type { Engine } from '#pipeline/readers/ocr/engine/engine.ts';
+import { processPage } from '#pipeline/readers/ocr/process-page.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
 import { linesAt, rendered, withImage } from './pictured.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-cached-engine-test-'));

@@ -1,6 +1,6 @@
 // Signs of one form and another meaning.
 import { expect, it } from 'vitest';
-import { fixConfusables } from '../../../pipeline/ocr/postprocess/confusable-characters.ts';
+import { fixConfusables } from '#pipeline/readers/ocr/postprocess/confusable-characters.ts';
 
 function corrected(text: string): string {
   const bounds = [0, 0, 10, 10] as const;

@@ -1,9 +1,9 @@
 // Draws invented scans in which some words lie under correction tape, a streaky marker or something harmless.
 import { fileURLToPath } from 'node:url';
 import { type Canvas, createCanvas, GlobalFonts, type SKRSContext2D } from '@napi-rs/canvas';
-import { greyOf } from '../../../pipeline/ocr/preprocess/grey-image.ts';
-import type { PlacedImage } from '../../../pipeline/ocr/render/placed-image.ts';
-import type { Box } from '../../../schemas/pages.ts';
+import { greyOf } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import type { PlacedImage } from '#pipeline/readers/ocr/render/placed-image.ts';
+import type { Box } from '#schemas/pages.ts';
 
 const faces = { sans: 'LiberationSans-Regular.ttf', bold: 'LiberationSans-Bold.ttf', serif: 'FoxitSerif.pfb' } as const;
 for (const [name, file] of Object.entries(faces))

@@ -1,8 +1,8 @@
 // Tape, streaky markers and their harmless look-alikes, with the true boxes of the words in place of an engine.
 import { describe, expect, it } from 'vitest';
-import { coversOn } from '../../../pipeline/ocr/covers/covers.ts';
-import { markedWords } from '../../../pipeline/ocr/inspect/erased-words.ts';
-import type { Box } from '../../../schemas/pages.ts';
+import { coversOn } from '#pipeline/readers/ocr/covers/covers.ts';
+import { markedWords } from '#pipeline/readers/ocr/inspect/erased-words.ts';
+import type { Box } from '#schemas/pages.ts';
 import { type Cover, coveredScan, film, type Sheet, streaky, tape } from './covered-scans.ts';
 
 const hiding: Record<string, Cover> = {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { withFraktur } from '../../../pipeline/ocr/fraktur.ts';
-import { languagesOf } from '../../../pipeline/ocr/language-choice.ts';
-import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
+import { withFraktur } from '#pipeline/readers/ocr/fraktur.ts';
+import { languagesOf } from '#pipeline/readers/ocr/language-choice.ts';
+import { failedPage, type OcrPage } from '#pipeline/readers/ocr/ocr-page.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 import { sampleDocument } from '../samples.ts';
 
 /** `_` is a word that was not found. */

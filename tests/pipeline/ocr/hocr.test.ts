@@ -1,7 +1,7 @@
 // What Tesseract writes about a page, and what is made of it.
 import { describe, expect, it } from 'vitest';
-import { linesOfHocr } from '../../../pipeline/ocr/engine/hocr.ts';
-import { sizesOf } from '../../../pipeline/ocr/postprocess/line-sizes.ts';
+import { linesOfHocr } from '#pipeline/readers/ocr/engine/hocr.ts';
+import { sizesOf } from '#pipeline/readers/ocr/postprocess/line-sizes.ts';
 
 const lineOf = (title: string, ...words: string[]): string =>
   [`<span class='ocr_line' id='line_1_1' title="${title}">`, ...words, '</span>'].join('\n');

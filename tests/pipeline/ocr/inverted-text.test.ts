@@ -1,8 +1,8 @@
 // Dark areas of a page, with and without letters in them.
 import { describe, expect, it } from 'vitest';
-import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
-import type { Ink } from '../../../pipeline/ocr/preprocess/ink.ts';
-import { hasInvertedText } from '../../../pipeline/ocr/preprocess/inverted-text.ts';
+import { blobsOf } from '#pipeline/readers/ocr/preprocess/blobs.ts';
+import type { Ink } from '#pipeline/readers/ocr/preprocess/ink.ts';
+import { hasInvertedText } from '#pipeline/readers/ocr/preprocess/inverted-text.ts';
 
 const resolution = 200;
 

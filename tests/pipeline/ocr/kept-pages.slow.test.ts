@@ -1,13 +1,13 @@
 // A checked page of a release that read through markers is kept only if no marker lies over its words.
 // One of a release that read through tape is kept, and its covered words are withheld.
 import { afterAll, expect, it } from 'vitest';
-import { ocrStages } from '../../../pipeline/config/ocr-version.ts';
-import type { OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
-import { openOcrPool } from '../../../pipeline/ocr/pool.ts';
-import { readPages } from '../../../pipeline/ocr/read-pages.ts';
-import { gzipped } from '../../../pipeline/store/objects/cache.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+import type { OcrPage } from '#pipeline/readers/ocr/ocr-page.ts';
+import { openOcrPool } from '#pipeline/readers/ocr/pool.ts';
+import { readPages } from '#pipeline/readers/ocr/read-pages.ts';
+import { gzipped } from '#pipeline/store/objects/cache.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { ocrStages } from '#pipeline/system/config/ocr-version.ts';
 import { sampleContext, sampleDocument } from '../samples.ts';
 import { scanOf } from './paddle/scan-file.ts';
 import { marked, typescripts, typewritten } from './typescripts.ts';

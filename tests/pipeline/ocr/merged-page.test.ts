@@ -1,9 +1,9 @@
 // Words of a text layer and recognised words on one page.
 import { describe, expect, it } from 'vitest';
-import type { PageJudgement } from '../../../extractors/judgement/judgement.ts';
-import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
-import { mergedPage } from '../../../pipeline/ocr/postprocess/merged-page.ts';
-import type { Box, PageModel } from '../../../schemas/pages.ts';
+import type { PageJudgement } from '#extractors/judgement/judgement.ts';
+import { failedPage, type OcrPage } from '#pipeline/readers/ocr/ocr-page.ts';
+import { mergedPage } from '#pipeline/readers/ocr/postprocess/merged-page.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import { sampleDocument } from '../samples.ts';
 
 const whole: Box = [0, 0, 595, 842];

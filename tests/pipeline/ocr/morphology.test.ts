@@ -1,7 +1,7 @@
 // The filters that work on four pixels at a time, against their definition.
 import { describe, expect, it } from 'vitest';
-import { chanceOf } from '../../../fixtures/chance.ts';
-import { darkest, lightest } from '../../../pipeline/ocr/preprocess/morphology.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { darkest, lightest } from '#pipeline/readers/ocr/preprocess/morphology.ts';
 
 const radius = 2;
 const offsets = [-2, -1, 0, 1, 2];

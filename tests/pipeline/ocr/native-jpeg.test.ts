@@ -1,12 +1,12 @@
 // JPEG pictures of pages, by the canvas's decoder and, where they are to be painted, by that of pdf.js.
 import { createCanvas } from '@napi-rs/canvas';
 import { describe, expect, it } from 'vitest';
-import { type RawObject, rawPdf } from '../../../fixtures/hostile/raw-pdf.ts';
-import { ocrLimits } from '../../../pipeline/limits.ts';
-import { jpegFrame } from '../../../pipeline/ocr/render/jpeg-frame.ts';
-import { capturingJpegs } from '../../../pipeline/ocr/render/native-jpeg.ts';
-import { type PageImage, pageImage } from '../../../pipeline/ocr/render/page-image.ts';
-import { openDrawable } from '../../../pipeline/ocr/render/pdf-drawing.ts';
+import { type RawObject, rawPdf } from '#fixtures/hostile/raw-pdf.ts';
+import { jpegFrame } from '#pipeline/readers/ocr/render/jpeg-frame.ts';
+import { capturingJpegs } from '#pipeline/readers/ocr/render/native-jpeg.ts';
+import { type PageImage, pageImage } from '#pipeline/readers/ocr/render/page-image.ts';
+import { openDrawable } from '#pipeline/readers/ocr/render/pdf-drawing.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
 
 const [width, height] = [120, 160];
 

@@ -3,8 +3,8 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { openOcrPool } from '../../../pipeline/ocr/pool.ts';
-import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
+import { openOcrPool } from '#pipeline/readers/ocr/pool.ts';
+import type { GreyImage } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
 import { cursive, curved, sag, typed, worn } from './old-pages.ts';
 import { linesAt, rendered, wholePage, withImage } from './pictured.ts';
 

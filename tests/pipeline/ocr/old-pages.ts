@@ -1,6 +1,6 @@
 // Draws the faults of old minute books: handwriting, curved lines, a worn ribbon and show-through.
-import { chanceOf } from '../../../fixtures/chance.ts';
-import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import type { GreyImage } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
 import { rendered, wholePage, withImage } from './pictured.ts';
 
 export const typed = [

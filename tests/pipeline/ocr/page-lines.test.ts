@@ -1,12 +1,12 @@
 // The lines of ink on a page: pale ones, underlined ones, and those of another sheet.
 import { describe, expect, it } from 'vitest';
-import type { HocrLine } from '../../../pipeline/ocr/engine/hocr.ts';
-import { accountForInk } from '../../../pipeline/ocr/ink/accounting.ts';
-import { pageLinesOf } from '../../../pipeline/ocr/lines/page-lines.ts';
-import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
-import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
-import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
-import { withoutUnderlines } from '../../../pipeline/ocr/preprocess/underlines.ts';
+import type { HocrLine } from '#pipeline/readers/ocr/engine/hocr.ts';
+import { accountForInk } from '#pipeline/readers/ocr/ink/accounting.ts';
+import { pageLinesOf } from '#pipeline/readers/ocr/lines/page-lines.ts';
+import { blobsOf } from '#pipeline/readers/ocr/preprocess/blobs.ts';
+import type { GreyImage } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { inkOf } from '#pipeline/readers/ocr/preprocess/ink.ts';
+import { withoutUnderlines } from '#pipeline/readers/ocr/preprocess/underlines.ts';
 
 const resolution = 200;
 

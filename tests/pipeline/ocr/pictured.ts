@@ -1,10 +1,10 @@
 // Builds PDFs whose images show text: scans, searchable scans and pasted pictures.
 import { deflateSync } from 'node:zlib';
-import { content, onePage, type RawStream } from '../../../fixtures/hostile/raw-pdf.ts';
-import { ocrLimits } from '../../../pipeline/limits.ts';
-import { cropped, type GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
-import { pageImage } from '../../../pipeline/ocr/render/page-image.ts';
-import { openDrawable } from '../../../pipeline/ocr/render/pdf-drawing.ts';
+import { content, onePage, type RawStream } from '#fixtures/hostile/raw-pdf.ts';
+import { cropped, type GreyImage } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { pageImage } from '#pipeline/readers/ocr/render/page-image.ts';
+import { openDrawable } from '#pipeline/readers/ocr/render/pdf-drawing.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
 
 /** Lines of 11 points from the baseline `top` down, 20 points apart. */
 export function linesAt(top: number, lines: readonly string[], left = 60): string {

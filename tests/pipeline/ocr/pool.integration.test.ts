@@ -1,8 +1,8 @@
 // The limits and checks that the OCR pool applies to its processes.
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { OcrLimits } from '../../../pipeline/limits.ts';
-import { openOcrPool } from '../../../pipeline/ocr/pool.ts';
+import { openOcrPool } from '#pipeline/readers/ocr/pool.ts';
+import type { OcrLimits } from '#pipeline/system/limits.ts';
 
 const program = path.join(import.meta.dirname, 'programs', 'ocr.ts');
 

@@ -1,12 +1,12 @@
 // A scan's text layer with many non-words competes with our OCR.
 import { expect, it } from 'vitest';
-import type { PageJudgement } from '../../../extractors/judgement/judgement.ts';
-import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
-import { ocrAndCache, ocr as ocrStage } from '../../../pipeline/stages/ocr.ts';
-import type { Context } from '../../../pipeline/stages/stage.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import { clogged, layers, linesOf, minutes, scans } from '../../extractors/spelling/pages.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import type { PageJudgement } from '#extractors/judgement/judgement.ts';
+import { failedPage, type OcrPage } from '#pipeline/readers/ocr/ocr-page.ts';
+import { ocrAndCache, ocr as ocrStage } from '#pipeline/stages/ocr.ts';
+import type { Context } from '#pipeline/stages/stage.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { clogged, layers, linesOf, minutes, scans } from '#tests/extractors/spelling/pages.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 import { sampleContext } from '../samples.ts';
 
 const original = { path: '/scan.pdf', name: 'scan.pdf', sha256: 'a'.repeat(64), size: 1 };

@@ -1,7 +1,7 @@
 // Small pictures, drawn by hand, turned, cleaned and searched.
 import { describe, expect, it } from 'vitest';
-import { normaliseBackground } from '../../../pipeline/ocr/preprocess/background.ts';
-import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
+import { normaliseBackground } from '#pipeline/readers/ocr/preprocess/background.ts';
+import { blobsOf } from '#pipeline/readers/ocr/preprocess/blobs.ts';
 import {
   deskewed,
   type GreyImage,
@@ -9,13 +9,13 @@ import {
   greyOfBits,
   mirrored,
   turned,
-} from '../../../pipeline/ocr/preprocess/grey-image.ts';
-import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
-import { leadersOf, withoutLeaders } from '../../../pipeline/ocr/preprocess/leaders.ts';
-import { isSideways, slopesOf } from '../../../pipeline/ocr/preprocess/orientation.ts';
-import { scaled } from '../../../pipeline/ocr/preprocess/resize.ts';
-import { rulesInImage } from '../../../pipeline/ocr/preprocess/ruling-lines.ts';
-import { slopeOf } from '../../../pipeline/ocr/preprocess/skew.ts';
+} from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { inkOf } from '#pipeline/readers/ocr/preprocess/ink.ts';
+import { leadersOf, withoutLeaders } from '#pipeline/readers/ocr/preprocess/leaders.ts';
+import { isSideways, slopesOf } from '#pipeline/readers/ocr/preprocess/orientation.ts';
+import { scaled } from '#pipeline/readers/ocr/preprocess/resize.ts';
+import { rulesInImage } from '#pipeline/readers/ocr/preprocess/ruling-lines.ts';
+import { slopeOf } from '#pipeline/readers/ocr/preprocess/skew.ts';
 
 /** `#` is black, everything else white. */
 function drawing(...rows: string[]): GreyImage {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { Engine } from '../../../pipeline/ocr/engine/engine.ts';
-import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
-import { type PageReader, readImage } from '../../../pipeline/ocr/read-image.ts';
-import { turnedWithPage } from '../../../pipeline/ocr/render/placed-image.ts';
+import type { Engine } from '#pipeline/readers/ocr/engine/engine.ts';
+import { inkOf } from '#pipeline/readers/ocr/preprocess/ink.ts';
+import { type PageReader, readImage } from '#pipeline/readers/ocr/read-image.ts';
+import { turnedWithPage } from '#pipeline/readers/ocr/render/placed-image.ts';
 import { coveredScan } from './covered-scans.ts';
 
 it('reports the lines of a sideways page that the engine cannot read either way', async () => {

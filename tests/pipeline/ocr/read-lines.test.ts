@@ -1,11 +1,11 @@
 // Which lines of ink are read, and which readings count.
 import { describe, expect, it } from 'vitest';
-import type { HocrLine, PixelBounds } from '../../../pipeline/ocr/engine/hocr.ts';
-import { unreadLines } from '../../../pipeline/ocr/lines/coverage.ts';
-import type { LineReader } from '../../../pipeline/ocr/lines/line-reader.ts';
-import { readLines } from '../../../pipeline/ocr/lines/read-lines.ts';
-import { textLinesOf } from '../../../pipeline/ocr/lines/text-lines.ts';
-import type { Blob } from '../../../pipeline/ocr/preprocess/blobs.ts';
+import type { HocrLine, PixelBounds } from '#pipeline/readers/ocr/engine/hocr.ts';
+import { unreadLines } from '#pipeline/readers/ocr/lines/coverage.ts';
+import type { LineReader } from '#pipeline/readers/ocr/lines/line-reader.ts';
+import { readLines } from '#pipeline/readers/ocr/lines/read-lines.ts';
+import { textLinesOf } from '#pipeline/readers/ocr/lines/text-lines.ts';
+import type { Blob } from '#pipeline/readers/ocr/preprocess/blobs.ts';
 
 /** Letters of 20 dots at 200 dots per inch, one beside the other from `x` on, standing on `baseline`. */
 function letters(count: number, x: number, baseline: number): Blob[] {

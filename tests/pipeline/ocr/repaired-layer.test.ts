@@ -1,9 +1,9 @@
 // A text layer with broken letters and the words recognised over it.
 import { describe, expect, it } from 'vitest';
-import type { OcrWord } from '../../../pipeline/ocr/ocr-page.ts';
-import { repairedLayer, repairedRuns } from '../../../pipeline/ocr/postprocess/repaired-layer.ts';
-import type { PageModel, Word } from '../../../schemas/pages.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import type { OcrWord } from '#pipeline/readers/ocr/ocr-page.ts';
+import { repairedLayer, repairedRuns } from '#pipeline/readers/ocr/postprocess/repaired-layer.ts';
+import type { PageModel, Word } from '#schemas/pages.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 function page(...lines: string[]): PageModel {
   const [only] = documentOf(lines).pages;

@@ -1,16 +1,16 @@
 // Which pages count as handwritten or are restored, and how several readings are combined.
 import { describe, expect, it } from 'vitest';
-import { chanceOf } from '../../../fixtures/chance.ts';
-import type { HocrLine } from '../../../pipeline/ocr/engine/hocr.ts';
-import { hasUnreadScript, isHandwriting } from '../../../pipeline/ocr/inspect/handwriting.ts';
-import { withoutStrayMarks } from '../../../pipeline/ocr/postprocess/stray-marks.ts';
-import { voted } from '../../../pipeline/ocr/postprocess/voting.ts';
-import { blobsOf } from '../../../pipeline/ocr/preprocess/blobs.ts';
-import { cropped, type GreyImage, turned } from '../../../pipeline/ocr/preprocess/grey-image.ts';
-import { inkOf } from '../../../pipeline/ocr/preprocess/ink.ts';
-import { darkest } from '../../../pipeline/ocr/preprocess/morphology.ts';
-import { scaled } from '../../../pipeline/ocr/preprocess/resize.ts';
-import { restored } from '../../../pipeline/ocr/preprocess/restore.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import type { HocrLine } from '#pipeline/readers/ocr/engine/hocr.ts';
+import { hasUnreadScript, isHandwriting } from '#pipeline/readers/ocr/inspect/handwriting.ts';
+import { withoutStrayMarks } from '#pipeline/readers/ocr/postprocess/stray-marks.ts';
+import { voted } from '#pipeline/readers/ocr/postprocess/voting.ts';
+import { blobsOf } from '#pipeline/readers/ocr/preprocess/blobs.ts';
+import { cropped, type GreyImage, turned } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { inkOf } from '#pipeline/readers/ocr/preprocess/ink.ts';
+import { darkest } from '#pipeline/readers/ocr/preprocess/morphology.ts';
+import { scaled } from '#pipeline/readers/ocr/preprocess/resize.ts';
+import { restored } from '#pipeline/readers/ocr/preprocess/restore.ts';
 import { cursive, curved, typed, worn } from './old-pages.ts';
 import { linesAt, rendered } from './pictured.ts';
 

@@ -3,11 +3,11 @@ import { mkdtemp, open, readFile, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { characterErrorRate, rowText } from '../../../bench/error-rate.ts';
-import { scanOf } from '../../../fixtures/degraded/scan.ts';
-import type { Wear } from '../../../fixtures/degraded/scanner.ts';
-import { manyImages } from '../../../fixtures/hostile/bombs.ts';
-import { sentencePicture } from '../../../fixtures/hostile/codecs/sentence.ts';
+import { characterErrorRate, rowText } from '#bench/error-rate.ts';
+import { scanOf } from '#fixtures/degraded/scan.ts';
+import type { Wear } from '#fixtures/degraded/scanner.ts';
+import { manyImages } from '#fixtures/hostile/bombs.ts';
+import { sentencePicture } from '#fixtures/hostile/codecs/sentence.ts';
 import {
   corruptFaxPage,
   corruptJbig2Page,
@@ -21,12 +21,12 @@ import {
   jbig2Page,
   jpxPage,
   lyingJpxPage,
-} from '../../../fixtures/hostile/pictures.ts';
-import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
-import type { OcrLanguage } from '../../../pipeline/config/ocr-languages.ts';
-import { openReaderPool } from '../../../pipeline/formats/pdf-reader/pool.ts';
-import type { OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
-import { type OcrPool, openOcrPool } from '../../../pipeline/ocr/pool.ts';
+} from '#fixtures/hostile/pictures.ts';
+import { content, onePage } from '#fixtures/hostile/raw-pdf.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import type { OcrPage } from '#pipeline/readers/ocr/ocr-page.ts';
+import { type OcrPool, openOcrPool } from '#pipeline/readers/ocr/pool.ts';
+import type { OcrLanguage } from '#pipeline/system/config/ocr-languages.ts';
 
 let folder: string;
 let pool: OcrPool;

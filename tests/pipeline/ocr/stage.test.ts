@@ -1,18 +1,18 @@
 // Which pages are recognised, in which language, how often, and where they are kept.
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { JudgedDocument, PageJudgement } from '../../../extractors/judgement/judgement.ts';
-import { describeBuild, formerOcrVersions } from '../../../pipeline/config/build.ts';
-import { type Configuration, defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { failedPage, type OcrPage } from '../../../pipeline/ocr/ocr-page.ts';
-import type { OcrRequest } from '../../../pipeline/ocr/request.ts';
-import { pipeline } from '../../../pipeline/pipeline.ts';
-import { ocrAndCache, ocr as ocrStage, pagesNeedingOcr } from '../../../pipeline/stages/ocr.ts';
-import type { Context } from '../../../pipeline/stages/stage.ts';
-import { gzipped } from '../../../pipeline/store/objects/cache.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { Original } from '../../../pipeline/store/originals/original.ts';
-import type { Box } from '../../../schemas/pages.ts';
+import type { JudgedDocument, PageJudgement } from '#extractors/judgement/judgement.ts';
+import { pipeline } from '#pipeline/pipeline.ts';
+import { failedPage, type OcrPage } from '#pipeline/readers/ocr/ocr-page.ts';
+import type { OcrRequest } from '#pipeline/readers/ocr/request.ts';
+import { ocrAndCache, ocr as ocrStage, pagesNeedingOcr } from '#pipeline/stages/ocr.ts';
+import type { Context } from '#pipeline/stages/stage.ts';
+import { gzipped } from '#pipeline/store/objects/cache.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import type { Original } from '#pipeline/store/originals/original.ts';
+import { describeBuild, formerOcrVersions } from '#pipeline/system/config/build.ts';
+import { type Configuration, defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import type { Box } from '#schemas/pages.ts';
 import { sampleContext, sampleDocument } from '../samples.ts';
 
 const original: Original = { path: '/scan.pdf', name: 'scan.pdf', sha256: 'a'.repeat(64), size: 1 };

@@ -1,7 +1,7 @@
 // Strokes of the words of a line into bold or not.
 import { expect, it } from 'vitest';
-import type { HocrLine, PixelBounds } from '../../../pipeline/ocr/engine/hocr.ts';
-import { boldWords } from '../../../pipeline/ocr/postprocess/stroke-width.ts';
+import type { HocrLine, PixelBounds } from '#pipeline/readers/ocr/engine/hocr.ts';
+import { boldWords } from '#pipeline/readers/ocr/postprocess/stroke-width.ts';
 
 const [width, height] = [800, 400];
 const size = 20;

@@ -3,9 +3,9 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { content, onePage } from '../../../fixtures/hostile/raw-pdf.ts';
-import type { OcrLanguage } from '../../../pipeline/config/ocr-languages.ts';
-import { openOcrPool } from '../../../pipeline/ocr/pool.ts';
+import { content, onePage } from '#fixtures/hostile/raw-pdf.ts';
+import { openOcrPool } from '#pipeline/readers/ocr/pool.ts';
+import type { OcrLanguage } from '#pipeline/system/config/ocr-languages.ts';
 
 it('uses exactly the requested languages, and writes no cache files', async () => {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-languages-test-'));

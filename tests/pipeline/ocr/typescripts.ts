@@ -1,10 +1,10 @@
 // Draws invented typewritten minutes with the faults of real scans: markers, grain, heavy full stops and ticks.
-import { chanceOf } from '../../../fixtures/chance.ts';
-import { rawPdf } from '../../../fixtures/hostile/raw-pdf.ts';
-import { ocrLimits } from '../../../pipeline/limits.ts';
-import type { GreyImage } from '../../../pipeline/ocr/preprocess/grey-image.ts';
-import { pageImage } from '../../../pipeline/ocr/render/page-image.ts';
-import { openDrawable } from '../../../pipeline/ocr/render/pdf-drawing.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { rawPdf } from '#fixtures/hostile/raw-pdf.ts';
+import type { GreyImage } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { pageImage } from '#pipeline/readers/ocr/render/page-image.ts';
+import { openDrawable } from '#pipeline/readers/ocr/render/pdf-drawing.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
 
 export const typescripts = {
   dan: [

@@ -1,10 +1,10 @@
 // Shapes into rows of drawn letters, and glyphs into those that bear the letter of another one.
 import type { Glyph } from 'pdfjs-dist/legacy/build/pdf.worker.mjs';
 import { describe, expect, it } from 'vitest';
-import { isLetterSized, outlineRows } from '../../../pipeline/pdf/graphics/outline-rows.ts';
-import type { Bounds } from '../../../pipeline/pdf/matrix.ts';
-import type { FontFace } from '../../../pipeline/pdf/text/font-face.ts';
-import { countGlyph, type GlyphCounts, twinGlyphs } from '../../../pipeline/pdf/text/twin-glyphs.ts';
+import { isLetterSized, outlineRows } from '#pipeline/readers/pdf/graphics/outline-rows.ts';
+import type { Bounds } from '#pipeline/readers/pdf/matrix.ts';
+import type { FontFace } from '#pipeline/readers/pdf/text/font-face.ts';
+import { countGlyph, type GlyphCounts, twinGlyphs } from '#pipeline/readers/pdf/text/twin-glyphs.ts';
 
 const letter = (x: number, y: number): Bounds => [x, y, x + 5, y + 7];
 const line = (count: number, y: number, from = 60): Bounds[] =>

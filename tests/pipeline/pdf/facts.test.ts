@@ -1,11 +1,11 @@
 // Small facts: colours, dates, fonts, layers, trust.
 import { describe, expect, it } from 'vitest';
-import { isHidden, layersOf } from '../../../pipeline/pdf/document/optional-content.ts';
-import { isoDate } from '../../../pipeline/pdf/document/pdf-date.ts';
-import { colourOf, looksSame } from '../../../pipeline/pdf/graphics/colour.ts';
-import { traitsOfFile, traitsOfName } from '../../../pipeline/pdf/text/font-traits.ts';
-import { textTrust } from '../../../pipeline/pdf/text/text-trust.ts';
-import { textOfUnmapped } from '../../../pipeline/pdf/text/unmapped-glyphs.ts';
+import { isHidden, layersOf } from '#pipeline/readers/pdf/document/optional-content.ts';
+import { isoDate } from '#pipeline/readers/pdf/document/pdf-date.ts';
+import { colourOf, looksSame } from '#pipeline/readers/pdf/graphics/colour.ts';
+import { traitsOfFile, traitsOfName } from '#pipeline/readers/pdf/text/font-traits.ts';
+import { textTrust } from '#pipeline/readers/pdf/text/text-trust.ts';
+import { textOfUnmapped } from '#pipeline/readers/pdf/text/unmapped-glyphs.ts';
 import { run, word } from './printed.ts';
 
 describe('colours', () => {

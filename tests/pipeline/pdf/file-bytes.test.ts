@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { openReaderPool } from '../../../pipeline/formats/pdf-reader/pool.ts';
-import { wrapScan } from '../../../pipeline/formats/sandboxed/scan.ts';
-import { readLimits } from '../../../pipeline/limits.ts';
-import { bytesOf } from '../../../pipeline/pdf/file-bytes.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import { wrapScan } from '#pipeline/readers/formats/sandboxed/scan.ts';
+import { bytesOf } from '#pipeline/readers/pdf/file-bytes.ts';
+import { readLimits } from '#pipeline/system/limits.ts';
 import { folderWith, image } from '../formats/folder.ts';
 
 it('reads the same pages from a large scan without loading its images', async () => {

@@ -1,8 +1,8 @@
 // Matrices, the frame of a page, and pieces of paths.
 import { describe, expect, it } from 'vitest';
-import { subpathsOf } from '../../../pipeline/pdf/graphics/path-shapes.ts';
-import { boxOf, compose, imageOf, matrixOf, rounded } from '../../../pipeline/pdf/matrix.ts';
-import { pageFrame } from '../../../pipeline/pdf/page/page-frame.ts';
+import { subpathsOf } from '#pipeline/readers/pdf/graphics/path-shapes.ts';
+import { boxOf, compose, imageOf, matrixOf, rounded } from '#pipeline/readers/pdf/matrix.ts';
+import { pageFrame } from '#pipeline/readers/pdf/page/page-frame.ts';
 
 describe('matrices', () => {
   it('the inner one comes first: scaled, then moved', () => {

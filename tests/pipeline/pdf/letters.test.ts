@@ -7,7 +7,7 @@ import {
   isSpace,
   soundsLikeWord,
   wordText,
-} from '../../../pipeline/pdf/text/characters.ts';
+} from '#pipeline/readers/pdf/text/characters.ts';
 
 describe('the text of a word', () => {
   it.each([

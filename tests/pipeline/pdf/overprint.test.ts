@@ -1,6 +1,6 @@
 // Words printed twice.
 import { describe, expect, it } from 'vitest';
-import { mergeOverprints } from '../../../pipeline/pdf/text/overprint.ts';
+import { mergeOverprints } from '#pipeline/readers/pdf/text/overprint.ts';
 import { run, word } from './printed.ts';
 
 const shifted = (x: number) => ({ bounds: [50 + x, 92, 80 + x, 102] as const });

@@ -1,9 +1,9 @@
 // Page models on the wire.
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { packedPage, unpacked } from '../../../pipeline/pdf/packed-page.ts';
-import { packed } from '../../../pipeline/pdf/packing.ts';
-import { hiddenReason, type PageModel, pageModel, type Word } from '../../../schemas/pages.ts';
+import { packedPage, unpacked } from '#pipeline/readers/pdf/packed-page.ts';
+import { packed } from '#pipeline/readers/pdf/packing.ts';
+import { hiddenReason, type PageModel, pageModel, type Word } from '#schemas/pages.ts';
 
 const points = fc.integer({ min: -100_000, max: 100_000 }).map((value) => value / 100);
 const text = fc.string({ unit: fc.constantFrom('a', 'Ø', '\u00ad', '\ufffd', '"', '𝟙'), minLength: 1, maxLength: 4 });

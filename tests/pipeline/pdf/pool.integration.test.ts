@@ -3,8 +3,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { openReaderPool } from '../../../pipeline/formats/pdf-reader/pool.ts';
-import type { ReadLimits } from '../../../pipeline/limits.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import type { ReadLimits } from '#pipeline/system/limits.ts';
 
 const program = path.join(import.meta.dirname, 'programs', 'reader.ts');
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-pool-test-'));

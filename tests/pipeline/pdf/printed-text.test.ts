@@ -1,6 +1,6 @@
 // How painted glyphs become words with a place.
 import { describe, expect, it } from 'vitest';
-import { addGlyph, assembleWords, openText } from '../../../pipeline/pdf/text/printed-text.ts';
+import { addGlyph, assembleWords, openText } from '#pipeline/readers/pdf/text/printed-text.ts';
 import { type Printed, run, typed, wordsPrinted } from './printed.ts';
 
 const texts = (glyphs: readonly Printed[]): string[] => wordsPrinted(glyphs).map(({ text }) => text);

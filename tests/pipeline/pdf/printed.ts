@@ -1,7 +1,7 @@
 // Test material: runs, glyphs and words as they are on an ordinary page, with what a test wants different.
-import type { Run } from '../../../pipeline/pdf/text/glyphs.ts';
-import type { PrintedWord } from '../../../pipeline/pdf/text/printed-text.ts';
-import { addGlyph, assembleWords, openText } from '../../../pipeline/pdf/text/printed-text.ts';
+import type { Run } from '#pipeline/readers/pdf/text/glyphs.ts';
+import type { PrintedWord } from '#pipeline/readers/pdf/text/printed-text.ts';
+import { addGlyph, assembleWords, openText } from '#pipeline/readers/pdf/text/printed-text.ts';
 
 /** Ten-point upright black text on the baseline y = 100. */
 export function run(different: Partial<Run> = {}): Run {

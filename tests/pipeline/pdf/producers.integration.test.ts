@@ -5,11 +5,11 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { minutebook } from '../../apps/command.ts';
-import { launchBrowser } from '../../apps/review/browser.ts';
-import { emptyFolder, removeFolders } from '../../exports/exporting.ts';
-import { imported } from '../../exports/pdf/reading.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { launchBrowser } from '#tests/apps/review/browser.ts';
+import { emptyFolder, removeFolders } from '#tests/exports/exporting.ts';
+import { imported } from '#tests/exports/pdf/reading.ts';
 
 const folder = emptyFolder();
 const fonts = ['Inter', 'Carlito'];

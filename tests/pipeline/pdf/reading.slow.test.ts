@@ -3,10 +3,10 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { content, onePage, type PageChanges, type RawObject, rawPdf } from '../../../fixtures/hostile/raw-pdf.ts';
-import { openReaderPool, type ReaderPool } from '../../../pipeline/formats/pdf-reader/pool.ts';
-import type { ReadLimits } from '../../../pipeline/limits.ts';
-import { type PageModel, type ReadDocument, readDocument } from '../../../schemas/pages.ts';
+import { content, onePage, type PageChanges, type RawObject, rawPdf } from '#fixtures/hostile/raw-pdf.ts';
+import { openReaderPool, type ReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
+import type { ReadLimits } from '#pipeline/system/limits.ts';
+import { type PageModel, type ReadDocument, readDocument } from '#schemas/pages.ts';
 
 let folder: string;
 let pool: ReaderPool;

@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { pageIssues } from '../../../extractors/validation/page-checks.ts';
-import { content, onePage, type RawObject } from '../../../fixtures/hostile/raw-pdf.ts';
-import { openReaderPool } from '../../../pipeline/formats/pdf-reader/pool.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { pageIssues } from '#extractors/validation/page-checks.ts';
+import { content, onePage, type RawObject } from '#fixtures/hostile/raw-pdf.ts';
+import { openReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-redaction-test-'));
 const readers = await openReaderPool({ size: 1 });

@@ -1,7 +1,7 @@
 // How pieces of drawn lines become rules.
 import { describe, expect, it } from 'vitest';
-import { rulesOf } from '../../../pipeline/pdf/graphics/rules.ts';
-import type { Stroke } from '../../../pipeline/pdf/page/page-state.ts';
+import { rulesOf } from '#pipeline/readers/pdf/graphics/rules.ts';
+import type { Stroke } from '#pipeline/readers/pdf/page/page-state.ts';
 
 const across = (x1: number, x2: number, y: number, width = 0.5): Stroke => ({ bounds: [x1, y, x2, y], width });
 const down = (y1: number, y2: number, x: number): Stroke => ({ bounds: [x, y1, x, y2], width: 0.5 });

@@ -5,8 +5,8 @@ import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import PDFDocument from 'pdfkit';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { openReaderPool, type ReaderPool } from '../../../pipeline/formats/pdf-reader/pool.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { openReaderPool, type ReaderPool } from '#pipeline/readers/formats/pdf-reader/pool.ts';
 
 let folder: string;
 let pool: ReaderPool;

@@ -1,7 +1,7 @@
 // Why a word cannot be seen.
 import { describe, expect, it } from 'vitest';
-import type { PaintedRegion } from '../../../pipeline/pdf/page/page-state.ts';
-import { backdropOf, hiddenReason } from '../../../pipeline/pdf/page/visibility.ts';
+import type { PaintedRegion } from '#pipeline/readers/pdf/page/page-state.ts';
+import { backdropOf, hiddenReason } from '#pipeline/readers/pdf/page/visibility.ts';
 import { run, word } from './printed.ts';
 
 const page = { width: 600, height: 800 };

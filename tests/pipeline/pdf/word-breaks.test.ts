@@ -1,7 +1,7 @@
 // Where one word ends and the next begins.
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type RowGlyph, wordsOf } from '../../../pipeline/pdf/text/word-breaks.ts';
+import { type RowGlyph, wordsOf } from '#pipeline/readers/pdf/text/word-breaks.ts';
 
 /** Glyphs of half an em, ten points high; `|n|` leaves n hundredths of an em, `_` is a typed space of a quarter. */
 function row(picture: string): RowGlyph[] {

@@ -1,6 +1,6 @@
 // A pool gives the memory of its idle processes back.
 import { expect, it } from 'vitest';
-import { openProcessPool } from '../../../pipeline/processes/pool.ts';
+import { openProcessPool } from '#pipeline/system/processes/pool.ts';
 
 it('ends a process after the given idle time, and starts another for the next task', async () => {
   const ended = Promise.withResolvers<void>();

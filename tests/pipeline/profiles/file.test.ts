@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { readProfile } from '../../../pipeline/profiles/file.ts';
-import { offerOf, profileHash } from '../../../pipeline/profiles/offer.ts';
+import { readProfile } from '#pipeline/stages/profiles/file.ts';
+import { offerOf, profileHash } from '#pipeline/stages/profiles/offer.ts';
 import { clubProfile, general } from './samples.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-profile-file-'));

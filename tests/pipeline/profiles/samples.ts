@@ -1,10 +1,10 @@
 // Synthetic minutes of two organisations, and profiles for them.
 
-import { fingerprintOf } from '../../../extractors/annotators/profile/template/fingerprint.ts';
-import { templateOf } from '../../../extractors/annotators/profile/template/template.ts';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import type { Profile } from '../../../schemas/learning/profile.ts';
-import { documentOf } from '../../extractors/typeset.ts';
+import { fingerprintOf } from '#extractors/annotators/profile/template/fingerprint.ts';
+import { templateOf } from '#extractors/annotators/profile/template/template.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 /** Its decision has a label that the rules do not know. */
 export const club = (year: number, topic = 'jetty') => [

@@ -1,9 +1,9 @@
 // A worker that does what the name of its document says: answers, dies, throws, hangs or eats memory.
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { serve } from '../../../pipeline/processes/child.ts';
-import { blankResult, cancelled } from '../../../pipeline/workers/result.ts';
-import type { WorkerMethods } from '../../../pipeline/workers/worker-process.ts';
+import { blankResult, cancelled } from '#pipeline/jobs/workers/result.ts';
+import type { WorkerMethods } from '#pipeline/jobs/workers/worker-process.ts';
+import { serve } from '#pipeline/system/processes/child.ts';
 
 let [held, most] = [0, 0];
 

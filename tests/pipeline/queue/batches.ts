@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { minutebook } from '../../apps/command.ts';
-import { type Cluster, localPdf, type Ocr, objectsIn, until } from '../../servers/cluster.ts';
+import { statusOfBatch } from '#pipeline/jobs/intake/batch-status.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { type Cluster, localPdf, type Ocr, objectsIn, until } from '#tests/servers/cluster.ts';
 
 /** Hands all PDFs of a folder to a cluster, as one batch. */
 export async function hand({ intake }: Cluster, folder: string): Promise<string> {

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { scratchFolder } from '../../scratch.ts';
-import { localPdf, openCluster, until } from '../../servers/cluster.ts';
-import { startRedis } from '../../servers/redis.ts';
+import { scratchFolder } from '#tests/scratch.ts';
+import { localPdf, openCluster, until } from '#tests/servers/cluster.ts';
+import { startRedis } from '#tests/servers/redis.ts';
 import { type Fault, faultyMinutes } from '../ocr/ink/faulty-minutes.ts';
 import { meetingsIn } from '../volumes/samples.ts';
 

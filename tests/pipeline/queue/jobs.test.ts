@@ -1,7 +1,7 @@
 // The retry budget of a job, and which failed attempts count against a document.
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { backoffAfter, documentErrorIn, stalledReason } from '../../../pipeline/queue/jobs.ts';
-import { queueLimits } from '../../../pipeline/queue/limits.ts';
+import { backoffAfter, documentErrorIn, stalledReason } from '#pipeline/jobs/queue/jobs.ts';
+import { queueLimits } from '#pipeline/jobs/queue/limits.ts';
 
 it('retries for nine minutes on average', () => {
   const random = vi.spyOn(Math, 'random').mockReturnValue(0.5);

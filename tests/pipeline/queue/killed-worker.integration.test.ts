@@ -2,13 +2,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import type { QueueName } from '../../../pipeline/queue/jobs.ts';
-import type { QueueDepth } from '../../../pipeline/queue/queues.ts';
-import { fillFolder, makePdf } from '../../apps/command.ts';
-import { scratchFolder } from '../../scratch.ts';
-import { type Cluster, isGone, openCluster, until } from '../../servers/cluster.ts';
-import { startRedis } from '../../servers/redis.ts';
-import { startS3 } from '../../servers/s3.ts';
+import type { QueueName } from '#pipeline/jobs/queue/jobs.ts';
+import type { QueueDepth } from '#pipeline/jobs/queue/queues.ts';
+import { fillFolder, makePdf } from '#tests/apps/command.ts';
+import { scratchFolder } from '#tests/scratch.ts';
+import { type Cluster, isGone, openCluster, until } from '#tests/servers/cluster.ts';
+import { startRedis } from '#tests/servers/redis.ts';
+import { startS3 } from '#tests/servers/s3.ts';
 import { expectFinished, hand, importedAlone } from './batches.ts';
 
 const documents = 12;

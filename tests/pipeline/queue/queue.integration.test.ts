@@ -4,13 +4,13 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { flateBomb } from '../../../fixtures/hostile/bombs.ts';
-import { statusOfBatch } from '../../../pipeline/intake/batch-status.ts';
-import { jobIdOf, pagesJobIdOf, prefixOf } from '../../../pipeline/queue/jobs.ts';
-import { queueLimits } from '../../../pipeline/queue/limits.ts';
-import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
-import { openWatch } from '../../../pipeline/queue/watch.ts';
-import { end, fillFolder, makePdf, start } from '../../apps/command.ts';
+import { flateBomb } from '#fixtures/hostile/bombs.ts';
+import { statusOfBatch } from '#pipeline/jobs/intake/batch-status.ts';
+import { jobIdOf, pagesJobIdOf, prefixOf } from '#pipeline/jobs/queue/jobs.ts';
+import { queueLimits } from '#pipeline/jobs/queue/limits.ts';
+import { demandFitRedis } from '#pipeline/jobs/queue/redis.ts';
+import { openWatch } from '#pipeline/jobs/queue/watch.ts';
+import { end, fillFolder, makePdf, start } from '#tests/apps/command.ts';
 import {
   type Cluster,
   descendantsOf,
@@ -19,8 +19,8 @@ import {
   recordsIn,
   streamedPdf,
   until,
-} from '../../servers/cluster.ts';
-import { type RedisServer, startRedis } from '../../servers/redis.ts';
+} from '#tests/servers/cluster.ts';
+import { type RedisServer, startRedis } from '#tests/servers/redis.ts';
 import { storedFailure } from '../stored-failure.ts';
 
 const documents = 20;

@@ -8,15 +8,15 @@ import { pipeline } from 'node:stream';
 import tls from 'node:tls';
 import { inspect } from 'node:util';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { queueLimits } from '../../../pipeline/queue/limits.ts';
-import { demandFitRedis } from '../../../pipeline/queue/redis.ts';
-import { storedRecord } from '../../../pipeline/store/records/repository.ts';
-import { end, fillFolder, start } from '../../apps/command.ts';
-import { openSite } from '../../apps/server/site.ts';
-import { emptyFolder, removeFolders } from '../../exports/exporting.ts';
-import { type Cluster, localPdf, type Ocr, openCluster, recordsIn, until } from '../../servers/cluster.ts';
-import { freePort } from '../../servers/program.ts';
-import { type RedisChoice, type RedisServer, startRedis } from '../../servers/redis.ts';
+import { queueLimits } from '#pipeline/jobs/queue/limits.ts';
+import { demandFitRedis } from '#pipeline/jobs/queue/redis.ts';
+import { storedRecord } from '#pipeline/store/records/repository.ts';
+import { end, fillFolder, start } from '#tests/apps/command.ts';
+import { openSite } from '#tests/apps/server/site.ts';
+import { emptyFolder, removeFolders } from '#tests/exports/exporting.ts';
+import { type Cluster, localPdf, type Ocr, openCluster, recordsIn, until } from '#tests/servers/cluster.ts';
+import { freePort } from '#tests/servers/program.ts';
+import { type RedisChoice, type RedisServer, startRedis } from '#tests/servers/redis.ts';
 
 afterAll(removeFolders);
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { JobData } from '../../../pipeline/queue/jobs.ts';
-import type { Queues } from '../../../pipeline/queue/queues.ts';
-import { sweep } from '../../../pipeline/queue/sweep.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import { openRunLog } from '../../../pipeline/store/records/run-log.ts';
+import type { JobData } from '#pipeline/jobs/queue/jobs.ts';
+import type { Queues } from '#pipeline/jobs/queue/queues.ts';
+import { sweep } from '#pipeline/jobs/queue/sweep.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { openRunLog } from '#pipeline/store/records/run-log.ts';
 import { sampleBuild, sha256 } from '../samples.ts';
 
 const { version } = sampleBuild;

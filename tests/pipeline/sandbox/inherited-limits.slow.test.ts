@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { describeSandbox } from '../../../pipeline/processes/sandbox/sandbox.ts';
-import { end, makePdf, program, starter } from '../../apps/command.ts';
+import { describeSandbox } from '#pipeline/system/processes/sandbox/sandbox.ts';
+import { end, makePdf, program, starter } from '#tests/apps/command.ts';
 
 const { boundedByKernel } = await describeSandbox();
 

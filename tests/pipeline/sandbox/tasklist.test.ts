@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { tasklistBytes } from '../../../pipeline/processes/sandbox/memory-watch.ts';
+import { tasklistBytes } from '#pipeline/system/processes/sandbox/memory-watch.ts';
 
 it.each(['1,045,120 K', '1.045.120 K', '1\u00a0045\u00a0120 Ko'])('reads the memory use %s from tasklist', (size) => {
   expect(tasklistBytes(`"node.exe","812","Console","1","${size}"\r\n`)).toBe(1_045_120 * 1024);

@@ -1,8 +1,8 @@
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import * as z from 'zod';
-import { gzipped, readCache } from '../../../pipeline/store/objects/cache.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+import { gzipped, readCache } from '#pipeline/store/objects/cache.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
 
 const pages = Array.from({ length: 30 }, (_, number) => ({ number, text: 'blåbær 🫐 '.repeat(10_000) }));
 

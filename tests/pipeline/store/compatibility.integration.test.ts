@@ -2,21 +2,21 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { buildProgram } from '../../../apps/cli/program.ts';
-import { newKey } from '../../../apps/server/access-keys.ts';
-import { packageRoot } from '../../../pipeline/config/installation.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { end, hashesBelow, program, start, starter } from '../../apps/command.ts';
-import { openSite } from '../../apps/server/site.ts';
-import { freePort } from '../../servers/program.ts';
-import { startRedis } from '../../servers/redis.ts';
+import { buildProgram } from '#apps/cli/program.ts';
+import { newKey } from '#apps/server/access-keys.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { end, hashesBelow, program, start, starter } from '#tests/apps/command.ts';
+import { openSite } from '#tests/apps/server/site.ts';
+import { freePort } from '#tests/servers/program.ts';
+import { startRedis } from '#tests/servers/redis.ts';
 import {
   expectCursor,
   expectOtherCommands,
   expectReadCommands,
   expectReadRoutes,
   reextractAll,
-} from '../../upgrade/expectations.ts';
+} from '#tests/upgrade/expectations.ts';
 import {
   cliFor,
   copyFrozen,
@@ -27,7 +27,7 @@ import {
   oldVersions,
   pdfOf,
   savedCursor,
-} from '../../upgrade/frozen-store.ts';
+} from '#tests/upgrade/frozen-store.ts';
 
 const preloading = (module: string) => ({ NODE_OPTIONS: `--import=${import.meta.resolve(module)}` });
 

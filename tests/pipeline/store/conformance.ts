@@ -1,7 +1,7 @@
 // What every store must do, to be run against each implementation.
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 
 const id = 'a'.repeat(64);
 const other = 'b'.repeat(64);

@@ -5,8 +5,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { openFolderStore } from '../../../pipeline/store/objects/folder.ts';
-import { storeFault } from '../../../pipeline/system-errors.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { storeFault } from '#pipeline/system/system-errors.ts';
 import { storeConformance } from './conformance.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-store-'));

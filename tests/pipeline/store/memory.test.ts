@@ -1,4 +1,4 @@
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
 import { storeConformance } from './conformance.ts';
 
 storeConformance('memory', async () => openMemoryStore());

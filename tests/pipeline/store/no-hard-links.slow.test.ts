@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { testFolder } from '../../catalogue/archive.ts';
+import { testFolder } from '#tests/catalogue/archive.ts';
 
 const preload = new URL('./programs/no-hard-links.ts', import.meta.url).href;
 

@@ -4,11 +4,11 @@ import fs from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { AssumeRoleProvider } from 'minio/dist/esm/AssumeRoleProvider.mjs';
 import { beforeAll, expect, it } from 'vitest';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { openS3Store } from '../../../pipeline/store/objects/s3/s3.ts';
-import { fillFolder, minutebook } from '../../apps/command.ts';
-import { emptyFolder, removeFolders } from '../../exports/exporting.ts';
-import { type S3Server, startS3 } from '../../servers/s3.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import { openS3Store } from '#pipeline/store/objects/s3/s3.ts';
+import { fillFolder, minutebook } from '#tests/apps/command.ts';
+import { emptyFolder, removeFolders } from '#tests/exports/exporting.ts';
+import { type S3Server, startS3 } from '#tests/servers/s3.ts';
 
 let server: S3Server;
 beforeAll(async () => {

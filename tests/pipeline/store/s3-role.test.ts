@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { S3Role } from '../../../pipeline/config/services.ts';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { emptyFolder, removeFolders } from '../../exports/exporting.ts';
-import { startMock } from '../../servers/mock.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import type { S3Role } from '#pipeline/system/config/services.ts';
+import { emptyFolder, removeFolders } from '#tests/exports/exporting.ts';
+import { startMock } from '#tests/servers/mock.ts';
 
 afterEach(() => {
   vi.unstubAllEnvs();

@@ -1,12 +1,12 @@
 // S3 behaviour that MinIO and SeaweedFS do not show, against a mock.
 import { describe, expect, it } from 'vitest';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import { probeConcurrentWrites } from '../../../pipeline/store/objects/probe.ts';
-import { s3Limits } from '../../../pipeline/store/objects/s3/limits.ts';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { openS3Store } from '../../../pipeline/store/objects/s3/s3.ts';
-import { isReadOnly } from '../../../pipeline/system-errors.ts';
-import { type MockRequest, type MockResponse, startMock } from '../../servers/mock.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { probeConcurrentWrites } from '#pipeline/store/objects/probe.ts';
+import { s3Limits } from '#pipeline/store/objects/s3/limits.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import { openS3Store } from '#pipeline/store/objects/s3/s3.ts';
+import { isReadOnly } from '#pipeline/system/system-errors.ts';
+import { type MockRequest, type MockResponse, startMock } from '#tests/servers/mock.ts';
 
 const failure = (status: number, code: string) => ({ status, body: `<Error><Code>${code}</Code></Error>` });
 const accepted = ({ headers }: MockRequest) => ({

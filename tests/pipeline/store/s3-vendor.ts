@@ -5,11 +5,11 @@ import fs from 'node:fs';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { probeConcurrentWrites } from '../../../pipeline/store/objects/probe.ts';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
-import { openS3Store } from '../../../pipeline/store/objects/s3/s3.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { type S3Server, type S3Vendor, startS3 } from '../../servers/s3.ts';
+import { probeConcurrentWrites } from '#pipeline/store/objects/probe.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
+import { openS3Store } from '#pipeline/store/objects/s3/s3.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { type S3Server, type S3Vendor, startS3 } from '#tests/servers/s3.ts';
 import { storeConformance } from './conformance.ts';
 
 const id = 'a'.repeat(64);

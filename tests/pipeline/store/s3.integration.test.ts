@@ -1,7 +1,7 @@
 import http from 'node:http';
 import { describe, expect, it } from 'vitest';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { openRequests } from '../../../pipeline/store/objects/s3/requests.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
 import { testVendor } from './s3-vendor.ts';
 
 describe('S3 on MinIO', () => testVendor('minio'));

@@ -1,6 +1,6 @@
 // The check for blacked-out words on photographs, and on lines whose word boxes are estimated.
 import { expect, it } from 'vitest';
-import { erasedWords } from '../../../pipeline/ocr/inspect/erased-words.ts';
+import { erasedWords } from '#pipeline/readers/ocr/inspect/erased-words.ts';
 
 /** One character for each word: `w` is written, `#` blacked out and a space bare. Each string is a line. */
 function erasedIn(rows: string[], paper: number, isEstimated: boolean) {

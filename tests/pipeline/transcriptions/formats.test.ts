@@ -1,7 +1,7 @@
 // Reads ALTO, PAGE XML, hOCR and METS as their specifications and their producers write them.
 import { describe, expect, it } from 'vitest';
-import { transcription } from '../../../pipeline/formats/transcriptions/model.ts';
-import { parseTranscription } from '../../../pipeline/formats/transcriptions/sandboxed/parse.ts';
+import { transcription } from '#pipeline/readers/formats/transcriptions/model.ts';
+import { parseTranscription } from '#pipeline/readers/formats/transcriptions/sandboxed/parse.ts';
 
 const parse = (text: string | Buffer) => transcription.parse(parseTranscription(Buffer.from(text)));
 const regionsOf = (text: string | Buffer) => parse(text).pages.flatMap(({ regions }) => regions);

@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { expect, it } from 'vitest';
-import { type Chance, chanceOf } from '../../../fixtures/chance.ts';
-import { type BookPage, bookOf, meetingPage } from '../../../fixtures/transcribed/book.ts';
-import { alto, type Files, hocr, pageXml } from '../../../fixtures/transcribed/formats.ts';
-import { end, program, starter } from '../../apps/command.ts';
+import { type Chance, chanceOf } from '#fixtures/chance.ts';
+import { type BookPage, bookOf, meetingPage } from '#fixtures/transcribed/book.ts';
+import { alto, type Files, hocr, pageXml } from '#fixtures/transcribed/formats.ts';
+import { end, program, starter } from '#tests/apps/command.ts';
 import { folderWith } from '../formats/folder.ts';
 
 const [seed, cases] = [Number(process.env.FUZZ_SEED ?? 1), Number(process.env.FUZZ_CASES ?? 64)];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { transcribedWords, withLineText, writtenWords } from '../../../pipeline/formats/transcriptions/line-words.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { transcribedWords, withLineText, writtenWords } from '#pipeline/readers/formats/transcriptions/line-words.ts';
 import { head, onScan, pageFile, region } from './page-files.ts';
 
 const { info, pages } = await onScan(pageFile(head, region(350, 4, ['paid to Jens Hohn for [?] last week'])));

@@ -1,11 +1,11 @@
 // A stored page whose redacted region an earlier release did not read.
 import { hash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { missedRedactions } from '../../../pipeline/formats/transcriptions/missed-redactions.ts';
-import { packed } from '../../../pipeline/formats/transcriptions/repository.ts';
-import { parseTranscription } from '../../../pipeline/formats/transcriptions/sandboxed/parse.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
+import { missedRedactions } from '#pipeline/readers/formats/transcriptions/missed-redactions.ts';
+import { packed } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { parseTranscription } from '#pipeline/readers/formats/transcriptions/sandboxed/parse.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
 import { coords, head, pageFile } from './page-files.ts';
 
 const file = pageFile(

@@ -1,13 +1,13 @@
 // Writes PAGE XML from regions of text, and reads any transcription onto a scan in this process.
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { withTranscription } from '../../../pipeline/formats/transcriptions/apply.ts';
-import { transcription } from '../../../pipeline/formats/transcriptions/model.ts';
-import { inlineInputs, packed } from '../../../pipeline/formats/transcriptions/repository.ts';
-import { parseTranscription } from '../../../pipeline/formats/transcriptions/sandboxed/parse.ts';
-import type { Context } from '../../../pipeline/stages/stage.ts';
-import { openNullStore } from '../../../pipeline/store/objects/null.ts';
-import type { PageModel, ReadDocument } from '../../../schemas/pages.ts';
-import { emptyInfo, emptyPageModel } from '../../empty-record.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { withTranscription } from '#pipeline/readers/formats/transcriptions/apply.ts';
+import { transcription } from '#pipeline/readers/formats/transcriptions/model.ts';
+import { inlineInputs, packed } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import { parseTranscription } from '#pipeline/readers/formats/transcriptions/sandboxed/parse.ts';
+import type { Context } from '#pipeline/stages/stage.ts';
+import { openNullStore } from '#pipeline/store/objects/null.ts';
+import type { PageModel, ReadDocument } from '#schemas/pages.ts';
+import { emptyInfo, emptyPageModel } from '#tests/empty-record.ts';
 
 export const coords = (x: number, y: number, width: number, height: number) =>
   `<Coords points="${x},${y} ${x + width},${y} ${x + width},${y + height} ${x},${y + height}"/>`;

@@ -4,13 +4,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { afterAll, describe, expect, it } from 'vitest';
-import { alto, type Files, hocr, pageXml, writeFiles } from '../../../fixtures/transcribed/formats.ts';
-import {
-  type ListingOptions,
-  listSources,
-  type Source,
-  sourcesOfFile,
-} from '../../../pipeline/intake/files/listing.ts';
+import { alto, type Files, hocr, pageXml, writeFiles } from '#fixtures/transcribed/formats.ts';
+import { type ListingOptions, listSources, type Source, sourcesOfFile } from '#pipeline/jobs/intake/files/listing.ts';
 
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-pairing-'));
 afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));

@@ -1,16 +1,16 @@
 // Where the words of a transcription lie on the page, and how the layout reads them.
 import { expect, it } from 'vitest';
-import { layOut } from '../../../extractors/layout/lay-out.ts';
-import { withTranscription } from '../../../pipeline/formats/transcriptions/apply.ts';
+import { layOut } from '#extractors/layout/lay-out.ts';
+import { withTranscription } from '#pipeline/readers/formats/transcriptions/apply.ts';
 import type {
   TranscribedLine,
   TranscribedPage,
   TranscribedRegion,
-} from '../../../pipeline/formats/transcriptions/model.ts';
-import { inlineInputs, packed } from '../../../pipeline/formats/transcriptions/repository.ts';
-import type { Context } from '../../../pipeline/stages/stage.ts';
-import { openNullStore } from '../../../pipeline/store/objects/null.ts';
-import { type PageModel, type ReadDocument, readDocument } from '../../../schemas/pages.ts';
+} from '#pipeline/readers/formats/transcriptions/model.ts';
+import { inlineInputs, packed } from '#pipeline/readers/formats/transcriptions/repository.ts';
+import type { Context } from '#pipeline/stages/stage.ts';
+import { openNullStore } from '#pipeline/store/objects/null.ts';
+import { type PageModel, type ReadDocument, readDocument } from '#schemas/pages.ts';
 
 const scan: PageModel = {
   ...{

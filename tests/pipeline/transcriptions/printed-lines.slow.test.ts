@@ -1,15 +1,15 @@
 // Corrections of the text that a PDF has itself.
 import { afterAll, afterEach, expect, it } from 'vitest';
-import { misreadPdf } from '../../../fixtures/misread.ts';
-import { pagePlans } from '../../../pipeline/public/pdf/page-plans.ts';
-import { readPublicMeeting } from '../../../pipeline/public/pdf/public-pdf.ts';
-import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
-import { readCorrections } from '../../../pipeline/review/corrections/state.ts';
-import { currentRecords } from '../../../pipeline/store/records/repository.ts';
-import { openRebuilder } from '../../../pipeline/workers/rebuild.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import { removeFolders } from '../../exports/exporting.ts';
-import { assumeProtected } from '../../protected.ts';
+import { misreadPdf } from '#fixtures/misread.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import { openRebuilder } from '#pipeline/jobs/workers/rebuild.ts';
+import { pagePlans } from '#pipeline/public/pdf/page-plans.ts';
+import { readPublicMeeting } from '#pipeline/public/pdf/public-pdf.ts';
+import { currentRecords } from '#pipeline/store/records/repository.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import { removeFolders } from '#tests/exports/exporting.ts';
+import { assumeProtected } from '#tests/protected.ts';
 import { importedStore } from './stored-book.ts';
 
 const store = await importedStore({ 'minutes.pdf': misreadPdf() }, '--jobs', '1');

@@ -1,9 +1,9 @@
 // Imports a transcribed book into a new store.
-import type { BookPage } from '../../../fixtures/transcribed/book.ts';
-import { type Files, pageXml, writeFiles } from '../../../fixtures/transcribed/formats.ts';
-import { openStore } from '../../../pipeline/store/objects/address.ts';
-import { minutebook } from '../../apps/command.ts';
-import { emptyFolder } from '../../exports/exporting.ts';
+import type { BookPage } from '#fixtures/transcribed/book.ts';
+import { type Files, pageXml, writeFiles } from '#fixtures/transcribed/formats.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { emptyFolder } from '#tests/exports/exporting.ts';
 
 /** A PAGE file that names a language model, as an export does. */
 export function byModel(page: BookPage | undefined, isPlaced = true): string {

@@ -2,11 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { bookOf, meetingPage } from '../../../fixtures/transcribed/book.ts';
-import { pageXml, writeFiles } from '../../../fixtures/transcribed/formats.ts';
-import type { MinutesRecord } from '../../../schemas/record.ts';
-import { minutebook } from '../../apps/command.ts';
-import { newFolder } from '../../upgrade/frozen-store.ts';
+import { bookOf, meetingPage } from '#fixtures/transcribed/book.ts';
+import { pageXml, writeFiles } from '#fixtures/transcribed/formats.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { newFolder } from '#tests/upgrade/frozen-store.ts';
 import { head, margin, pageFile, region } from './page-files.ts';
 
 async function extracted(...args: string[]): Promise<MinutesRecord[]> {

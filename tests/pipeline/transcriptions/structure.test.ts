@@ -1,6 +1,6 @@
 // Margins, tables and lists as transcriptions state them, and files as older programs write them.
 import { describe, expect, it } from 'vitest';
-import { extractPages } from '../../../pipeline/workers/extract-pages.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { alto, altoLine, coords, head, margin, onScan, pageFile, readOnScan, region, unicode } from './page-files.ts';
 
 const bodyOf = async (...regions: string[]) => (await readOnScan(pageFile(...regions))).body;

@@ -1,13 +1,13 @@
 // What a stored scan hides because of its wording stays hidden when another version misreads that wording.
 import { expect, it } from 'vitest';
-import { type Configuration, defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { appendCopy } from '../../../pipeline/edits/mask-copies.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { readCorrections } from '../../../pipeline/review/corrections/state.ts';
-import { appendInput, readInputs } from '../../../pipeline/store/edits/repository.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import { readText } from '../../../pipeline/store/records/repository.ts';
-import { correctionVersion } from '../../../schemas/edits/correction.ts';
+import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { appendCopy } from '#pipeline/stages/edits/mask-copies.ts';
+import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import { readText } from '#pipeline/store/records/repository.ts';
+import { type Configuration, defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { correctionVersion } from '#schemas/edits/correction.ts';
 import { readAs } from '../corrections/meeting.ts';
 import { fileOf, importFile, meetingsIn } from './samples.ts';
 

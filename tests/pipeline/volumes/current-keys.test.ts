@@ -1,24 +1,20 @@
 // The keys that tell a reader of the store alone which record or failure is current, and failures in the change feed.
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { openChangeFeed } from '../../../exports/changes/feed.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { resolveConfiguration } from '../../../pipeline/config/options.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import {
-  updateAllCurrentKeys,
-  updateCurrentKeys,
-  wrongCurrentKeys,
-} from '../../../pipeline/store/records/current-keys.ts';
-import { appendRequest } from '../../../pipeline/store/records/history.ts';
-import { deleteFile } from '../../../pipeline/store/records/removal.ts';
-import { documentState } from '../../../pipeline/store/records/repository.ts';
-import { requestImport } from '../../../pipeline/store/records/requests.ts';
-import { settleFault } from '../../../pipeline/workers/document.ts';
-import { assumeProtected } from '../../protected.ts';
+import { openChangeFeed } from '#exports/changes/feed.ts';
+import { settleFault } from '#pipeline/jobs/workers/document.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { updateAllCurrentKeys, updateCurrentKeys, wrongCurrentKeys } from '#pipeline/store/records/current-keys.ts';
+import { appendRequest } from '#pipeline/store/records/history.ts';
+import { deleteFile } from '#pipeline/store/records/removal.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
+import { requestImport } from '#pipeline/store/records/requests.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
+import { assumeProtected } from '#tests/protected.ts';
 import { importFile, keysIn, meetingsIn, runFile, single, volume } from './samples.ts';
 
 const whole = resolveConfiguration({ split: false });

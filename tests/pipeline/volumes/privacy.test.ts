@@ -1,15 +1,15 @@
 // Changes to a volume that must not open its other meetings.
 import { expect, it } from 'vitest';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { readPublicView } from '../../../pipeline/public/view.ts';
-import { correctedLine } from '../../../pipeline/review/corrections/lines.ts';
-import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
-import { findCorrections, withLayout } from '../../../pipeline/review/corrections/state.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import { archiveOf, minutes } from '../../assist/samples.ts';
-import { assumeProtected } from '../../protected.ts';
+import { correctedLine } from '#pipeline/jobs/review/corrections/lines.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { findCorrections, withLayout } from '#pipeline/jobs/review/corrections/state.ts';
+import { readPublicView } from '#pipeline/public/view.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import { archiveOf, minutes } from '#tests/assist/samples.ts';
+import { assumeProtected } from '#tests/protected.ts';
 import { fileOf, importFile, keysIn, meetingsIn } from './samples.ts';
 
 const published = async (store: Store) =>

@@ -1,8 +1,8 @@
 // A later version may find one meeting where an earlier one found two.
 import { expect, it } from 'vitest';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
-import { archiveOf, minutes } from '../../assist/samples.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { archiveOf, minutes } from '#tests/assist/samples.ts';
 import { fileOf, importFile, keysIn, meetingsIn } from './samples.ts';
 
 /** The second page loses its heading, so that no boundary is detected there any more. */

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { verifyStore } from '../../../operations/verify.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { eachStored } from '../../../pipeline/intake/local/entries.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { selectForRetry } from '../../../pipeline/store/records/retry-selection.ts';
-import { processTask } from '../../../pipeline/workers/parts.ts';
-import type { ReadDocument } from '../../../schemas/pages.ts';
-import { emptyPageModel } from '../../empty-record.ts';
+import { verifyStore } from '#operations/verify.ts';
+import { eachStored } from '#pipeline/jobs/intake/local/entries.ts';
+import { processTask } from '#pipeline/jobs/workers/parts.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { selectForRetry } from '#pipeline/store/records/retry-selection.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import { emptyPageModel } from '#tests/empty-record.ts';
 import { sampleContext } from '../samples.ts';
 import { importFile, meetingsIn, runFile, single, volume } from './samples.ts';
 

@@ -1,24 +1,24 @@
 // A store holds the meetings of one day as one record, as earlier releases made it, and `retry` divides them.
 import { describe, expect, it } from 'vitest';
-import { assistDocument } from '../../../assist/reading/assist.ts';
-import { describeBuild } from '../../../pipeline/config/build.ts';
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { stageLabels } from '../../../pipeline/config/stage-versions.ts';
-import { eachStored } from '../../../pipeline/intake/local/entries.ts';
-import { isCleared } from '../../../pipeline/public/clearance.ts';
-import { publicDocumentOf } from '../../../pipeline/public/document.ts';
-import { publicView } from '../../../pipeline/public/view.ts';
-import { saveCorrection } from '../../../pipeline/review/corrections/save.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import { openMemoryStore } from '../../../pipeline/store/objects/memory.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { readText } from '../../../pipeline/store/records/repository.ts';
-import { requestImport } from '../../../pipeline/store/records/requests.ts';
-import { selectForRetry } from '../../../pipeline/store/records/retry-selection.ts';
-import { processTask } from '../../../pipeline/workers/parts.ts';
-import type { Edit } from '../../../schemas/edits/correction.ts';
-import { answerTo, pointerTo, settings, textOf } from '../../assist/samples.ts';
+import { assistDocument } from '#assist/reading/assist.ts';
+import { eachStored } from '#pipeline/jobs/intake/local/entries.ts';
+import { saveCorrection } from '#pipeline/jobs/review/corrections/save.ts';
+import { processTask } from '#pipeline/jobs/workers/parts.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import { publicDocumentOf } from '#pipeline/public/document.ts';
+import { publicView } from '#pipeline/public/view.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readText } from '#pipeline/store/records/repository.ts';
+import { requestImport } from '#pipeline/store/records/requests.ts';
+import { selectForRetry } from '#pipeline/store/records/retry-selection.ts';
+import { describeBuild } from '#pipeline/system/config/build.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { stageLabels } from '#pipeline/system/config/stage-versions.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import { answerTo, pointerTo, settings, textOf } from '#tests/assist/samples.ts';
 import {
   closedBusiness,
   dayFile,
@@ -27,7 +27,7 @@ import {
   signed,
   sitting,
   talk,
-} from '../../extractors/meetings/day-files.ts';
+} from '#tests/extractors/meetings/day-files.ts';
 import { sampleContext, sha256 } from '../samples.ts';
 import { fileOf, importFile, meetingsIn, runFile } from './samples.ts';
 

@@ -1,14 +1,15 @@
 // A synthetic volume of three meetings, imported in this process.
-import { defaultConfiguration } from '../../../pipeline/config/configuration.ts';
-import { buildWith } from '../../../pipeline/config/current-build.ts';
-import { keys } from '../../../pipeline/store/objects/keys.ts';
-import type { Store } from '../../../pipeline/store/objects/store.ts';
-import { currentRecords, readRecord } from '../../../pipeline/store/records/repository.ts';
-import { requestImport } from '../../../pipeline/store/records/requests.ts';
-import { processTask } from '../../../pipeline/workers/parts.ts';
-import type { Task } from '../../../pipeline/workers/result.ts';
-import type { ReadDocument } from '../../../schemas/pages.ts';
-import { emptyInfo } from '../../empty-record.ts';
+
+import { processTask } from '#pipeline/jobs/workers/parts.ts';
+import type { Task } from '#pipeline/jobs/workers/result.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { currentRecords, readRecord } from '#pipeline/store/records/repository.ts';
+import { requestImport } from '#pipeline/store/records/requests.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import type { ReadDocument } from '#schemas/pages.ts';
+import { emptyInfo } from '#tests/empty-record.ts';
 import { club, pagesOf, trust } from '../profiles/samples.ts';
 import { sampleContext, sha256 } from '../samples.ts';
 

@@ -6,9 +6,9 @@ import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
-import type { Reply, Request } from '../../../pipeline/processes/protocol.ts';
-import { setEnvironment } from '../../environment.ts';
-import { noModels } from '../../pipeline/ocr/paddle/test-models.ts';
+import type { Reply, Request } from '#pipeline/system/processes/protocol.ts';
+import { setEnvironment } from '#tests/environment.ts';
+import { noModels } from '#tests/pipeline/ocr/paddle/test-models.ts';
 import { type Borrow, compiled, hostsFolder, receive, send } from '../hosts.ts';
 import './preload.ts';
 

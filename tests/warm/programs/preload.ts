@@ -1,7 +1,7 @@
 // Makes a process borrow a host in place of each worker, indexer, publisher and process of the library.
 import childProcess, { type ForkOptions } from 'node:child_process';
 import { syncBuiltinESMExports } from 'node:module';
-import { workerLimits } from '../../../pipeline/config/worker-limits.ts';
+import { workerLimits } from '#pipeline/system/config/worker-limits.ts';
 import { BorrowedProcess } from '../borrowed-process.ts';
 import { compiled, hostsFolder } from '../hosts.ts';
 import '../recorded-ocr.ts';

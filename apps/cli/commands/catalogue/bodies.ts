@@ -1,15 +1,15 @@
 // `minutebook bodies`: lists, merges, splits and renames bodies.
 
 import type { Command } from 'commander';
-import type { Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
-import type { BodyCount } from '../../../../catalogue/statistics.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { addDefaultOptions } from '../../intake/default-options.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, oneLine, print, printJson } from '../../terminal.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addDefaultOptions } from '#apps/cli/intake/default-options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import type { Defaults } from '#catalogue/links/edits/organization-requests.ts';
+import type { BodyCount } from '#catalogue/statistics.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { addEditing, reportEdit, withStore } from './editing.ts';
 
 export function addBodies(program: Command): void {

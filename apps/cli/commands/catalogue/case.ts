@@ -1,13 +1,13 @@
 // `minutebook case`: a case number into its way through the bodies.
 
 import type { Command } from 'commander';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { runEdit, runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { print, printJson } from '../../terminal.ts';
-import { openMattersText, threadText } from '../../views/case-view.ts';
+import { runEdit, runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { print, printJson } from '#apps/cli/terminal.ts';
+import { openMattersText, threadText } from '#apps/cli/views/case-view.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { reportEdit } from './editing.ts';
 
 interface CaseOptions extends CatalogueOptions {

@@ -1,14 +1,14 @@
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { TimedUpdate } from '../../../../operations/archive/context.ts';
-import { runTask, tellUpdate } from '../../archive.ts';
-import { catalogueOption } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { storeOption } from '../../options.ts';
-import { withCatalogueProgress } from '../../progress/catalogue-progress.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, print, printable, printJson } from '../../terminal.ts';
-import { showTaskWarnings } from '../../warnings.ts';
+import { runTask, tellUpdate } from '#apps/cli/archive.ts';
+import { catalogueOption } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { withCatalogueProgress } from '#apps/cli/progress/catalogue-progress.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, print, printable, printJson } from '#apps/cli/terminal.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import type { TimedUpdate } from '#operations/archive/context.ts';
 
 interface CommandOptions {
   readonly store: string;

@@ -1,16 +1,16 @@
 // `minutebook compare`: one search, shown by organization.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { ComparedHit, ComparedOrganization } from '../../../../catalogue/browse/comparison-schema.ts';
-import { comparisonRows } from '../../../../exports/csv/comparison.ts';
-import { byteOrderMark, csvLineFor } from '../../../../exports/csv/csv.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { missingNote } from '../../views/news-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { missingNote } from '#apps/cli/views/news-view.ts';
+import type { ComparedHit, ComparedOrganization } from '#catalogue/browse/comparison-schema.ts';
+import { comparisonRows } from '#exports/csv/comparison.ts';
+import { byteOrderMark, csvLineFor } from '#exports/csv/csv.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { allowDashedArguments } from './dashed-arguments.ts';
 import { localeFrom } from './decisions.ts';
 

@@ -1,6 +1,14 @@
 // `minutebook decisions`: lists, filters and counts decisions.
 import { once } from 'node:events';
 import { type Command, InvalidArgumentError, Option } from 'commander';
+import { archiveOf, runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { notice, print, printJson } from '#apps/cli/terminal.ts';
+import { countTable, decisionsText, topicNote } from '#apps/cli/views/decisions-view.ts';
+import { missingNote } from '#apps/cli/views/news-view.ts';
+import { tableText } from '#apps/cli/views/table-view.ts';
 import {
   type CountKey,
   countKeys,
@@ -8,18 +16,10 @@ import {
   decisionOrders,
   maxDecisionsPerPage,
   topicChoice,
-} from '../../../../catalogue/decisions/options.ts';
-import { byteOrderMark, csvLineFor, isLocale } from '../../../../exports/csv/csv.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { decisionKind, outcome } from '../../../../schemas/decision.ts';
-import { archiveOf, runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { notice, print, printJson } from '../../terminal.ts';
-import { countTable, decisionsText, topicNote } from '../../views/decisions-view.ts';
-import { missingNote } from '../../views/news-view.ts';
-import { tableText } from '../../views/table-view.ts';
+} from '#catalogue/decisions/options.ts';
+import { byteOrderMark, csvLineFor, isLocale } from '#exports/csv/csv.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { decisionKind, outcome } from '#schemas/decision.ts';
 import { allowDashedArguments } from './dashed-arguments.ts';
 
 const formats = ['text', 'csv', 'json', 'xlsx'] as const;

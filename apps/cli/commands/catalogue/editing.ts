@@ -1,17 +1,17 @@
 // The subcommands that `bodies` and `people` share.
 
 import type { Command } from 'commander';
-import type { NameEdit } from '../../../../catalogue/links/edits/repository.ts';
-import type { EditRequest } from '../../../../catalogue/links/edits/requests.ts';
-import type { SavedLinkEdit } from '../../../../operations/tasks/links/saving.ts';
-import type { InputOf } from '../../../../operations/tasks/registry.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions, catalogueOption } from '../../catalogue-access.ts';
-import { storeOption } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { print, printJson } from '../../terminal.ts';
-import { tableText } from '../../views/table-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions, catalogueOption } from '#apps/cli/catalogue-access.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { print, printJson } from '#apps/cli/terminal.ts';
+import { tableText } from '#apps/cli/views/table-view.ts';
+import type { NameEdit } from '#catalogue/links/edits/repository.ts';
+import type { EditRequest } from '#catalogue/links/edits/requests.ts';
+import type { SavedLinkEdit } from '#operations/tasks/links.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { allowDashedArguments } from './dashed-arguments.ts';
 
 type Options = CatalogueOptions & Pick<EditRequest, 'body' | 'name' | 'organization'>;

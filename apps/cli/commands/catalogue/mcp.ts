@@ -1,10 +1,10 @@
 // `minutebook mcp`: serves the catalogue to an AI assistant.
 import type { Command } from 'commander';
-import { limits } from '../../../../catalogue/limits.ts';
-import type { McpOptions } from '../../../mcp/server.ts';
-import { catalogueOption } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { storeOption } from '../../options.ts';
+import { catalogueOption } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import type { McpOptions } from '#apps/mcp/server.ts';
+import { limits } from '#catalogue/limits.ts';
 import { secondsFrom } from './query.ts';
 
 export function addMcp(program: Command): void {
@@ -20,7 +20,7 @@ export function addMcp(program: Command): void {
     .option('--timeout <seconds>', 'time limit of a SQL query', secondsFrom, limits.querySeconds)
     .addOption(storeOption())
     .addOption(catalogueOption())
-    .action(async (options: McpOptions) => (await import('../../../mcp/server.ts')).serveMcp(options));
+    .action(async (options: McpOptions) => (await import('#apps/mcp/server.ts')).serveMcp(options));
   addExamples(command, [
     ['mcp --store /srv/minutes', "serves this store; enter the command in the assistant's settings"],
   ]);

@@ -1,15 +1,15 @@
 // `minutebook papers`: lists the papers of meetings, and links or unlinks them.
 
 import type { Command } from 'commander';
-import type { ListedLink } from '../../../../catalogue/browse/papers.ts';
-import type { PaperRequest } from '../../../../catalogue/links/edits/papers.ts';
-import { bodyText } from '../../../../schemas/organization.ts';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { shownDigits } from '../../views/report-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { shownDigits } from '#apps/cli/views/report-view.ts';
+import type { ListedLink } from '#catalogue/browse/papers.ts';
+import type { PaperRequest } from '#catalogue/links/edits/papers.ts';
+import { bodyText } from '#schemas/organization.ts';
 import { reportEdit, withStore } from './editing.ts';
 
 export function addPapers(program: Command): void {

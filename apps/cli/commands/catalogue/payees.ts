@@ -1,7 +1,7 @@
 // `minutebook payees`: merges payees, and undoes that.
 import type { Command } from 'commander';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
 import { reportEdit, withStore } from './editing.ts';
 
 export function addPayees(program: Command): void {

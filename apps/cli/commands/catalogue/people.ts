@@ -1,11 +1,11 @@
 // `minutebook people`: lists people, and corrects their names and offices.
 
 import type { Command } from 'commander';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, oneLine, print, printJson } from '../../terminal.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
 import { addEditing } from './editing.ts';
 
 export function addPeople(program: Command): void {

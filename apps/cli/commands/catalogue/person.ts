@@ -1,12 +1,12 @@
 // `minutebook person`: a name into attendance and votes.
 import type { Command } from 'commander';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { print, printJson } from '../../terminal.ts';
-import { peopleText } from '../../views/person-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { print, printJson } from '#apps/cli/terminal.ts';
+import { peopleText } from '#apps/cli/views/person-view.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export function addPerson(program: Command): void {
   const command = program

@@ -3,17 +3,17 @@ import { once } from 'node:events';
 import { text } from 'node:stream/consumers';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
-import { limits } from '../../../../catalogue/limits.ts';
-import { hasSecondStatement } from '../../../../catalogue/query/query.ts';
-import { tables, views } from '../../../../catalogue/tables/tables.ts';
-import { byteOrderMark, type Cell, csvLineFor, incompleteMark, isLocale } from '../../../../exports/csv/csv.ts';
-import { archiveOf } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { laterInterruption } from '../../interruption.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, notice, print } from '../../terminal.ts';
-import { named, tableText } from '../../views/table-view.ts';
+import { archiveOf } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { laterInterruption } from '#apps/cli/interruption.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, print } from '#apps/cli/terminal.ts';
+import { named, tableText } from '#apps/cli/views/table-view.ts';
+import { limits } from '#catalogue/limits.ts';
+import { hasSecondStatement } from '#catalogue/query/query.ts';
+import { tables, views } from '#catalogue/tables/tables.ts';
+import { byteOrderMark, type Cell, csvLineFor, incompleteMark, isLocale } from '#exports/csv/csv.ts';
 
 interface QueryOptions extends CatalogueOptions {
   readonly format?: Format;

@@ -1,14 +1,14 @@
 // `minutebook search`: full-text search.
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { sortOrders } from '../../../../catalogue/search/options.ts';
-import type { InputOf } from '../../../../operations/tasks/registry.ts';
-import { decisionKind, outcome } from '../../../../schemas/record.ts';
-import { archiveOf } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { printHits } from '../../summary/hits.ts';
-import { printJson } from '../../terminal.ts';
+import { archiveOf } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { printHits } from '#apps/cli/summary/hits.ts';
+import { printJson } from '#apps/cli/terminal.ts';
+import { sortOrders } from '#catalogue/search/options.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
+import { decisionKind, outcome } from '#schemas/record.ts';
 import { allowDashedArguments } from './dashed-arguments.ts';
 
 type SearchOptions = CatalogueOptions & InputOf<'search'> & { readonly until?: string; readonly ids?: true };

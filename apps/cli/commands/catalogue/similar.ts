@@ -1,13 +1,13 @@
 // `minutebook similar`: lists the items that resemble one item.
 
 import type { Command } from 'commander';
-import { bodyText } from '../../../../schemas/organization.ts';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { print, printJson } from '../../terminal.ts';
-import { tableText } from '../../views/table-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { print, printJson } from '#apps/cli/terminal.ts';
+import { tableText } from '#apps/cli/views/table-view.ts';
+import { bodyText } from '#schemas/organization.ts';
 import { limitFrom } from './search.ts';
 
 const columns = ['similarity', 'date', 'body', 'title', 'item'] as const;

@@ -1,26 +1,26 @@
 import { type Command, Option } from 'commander';
-import { ranked, uncheckedOf } from '../../../../catalogue/browse/checked-sums.ts';
-import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { topicNote } from '#apps/cli/views/decisions-view.ts';
+import { missingNote } from '#apps/cli/views/news-view.ts';
+import { tableText } from '#apps/cli/views/table-view.ts';
+import { ranked, uncheckedOf } from '#catalogue/browse/checked-sums.ts';
+import type { LargestSums, SumToCheck } from '#catalogue/browse/largest-sums.ts';
 import type {
   LeftOutCount,
   LeftOutSum,
   PayeeTotal,
   SpendingYear,
   TopicTotal,
-} from '../../../../catalogue/browse/spending-schema.ts';
-import { withShortIds } from '../../../../catalogue/citations/ids.ts';
-import { noTopic } from '../../../../catalogue/decisions/filter-names.ts';
-import { type DecisionFilters, topicChoice } from '../../../../catalogue/decisions/options.ts';
-import { leftOutReasons } from '../../../../exports/left-out-reasons.ts';
-import { moneyText } from '../../../../exports/money.ts';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { topicNote } from '../../views/decisions-view.ts';
-import { missingNote } from '../../views/news-view.ts';
-import { tableText } from '../../views/table-view.ts';
+} from '#catalogue/browse/spending-schema.ts';
+import { withShortIds } from '#catalogue/citations/ids.ts';
+import { noTopic } from '#catalogue/decisions/filter-names.ts';
+import { type DecisionFilters, topicChoice } from '#catalogue/decisions/options.ts';
+import { leftOutReasons } from '#exports/left-out-reasons.ts';
+import { moneyText } from '#exports/money.ts';
 import { oneOrMore } from './decisions.ts';
 
 interface Options extends CatalogueOptions {

@@ -1,11 +1,11 @@
 // `minutebook stats`: what is in a store.
 import type { Command } from 'commander';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { settingsOf } from '../../settings.ts';
-import { print, printJson } from '../../terminal.ts';
-import { statisticsText } from '../../views/stats-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { print, printJson } from '#apps/cli/terminal.ts';
+import { statisticsText } from '#apps/cli/views/stats-view.ts';
 
 export function addStats(program: Command): void {
   const command = program

@@ -1,15 +1,15 @@
 // `minutebook versions`: lists the versions of a meeting, and changes that list.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { MeetingVersions, VersionRequest } from '../../../../schemas/versions.ts';
-import { runEdit, runTask } from '../../archive.ts';
-import { addCatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { lostItemsText } from '../../intake/replacements.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { lostCorrectionText } from '../../views/news-view.ts';
-import { shownDigits } from '../../views/report-view.ts';
+import { runEdit, runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { lostItemsText } from '#apps/cli/intake/replacements.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { lostCorrectionText } from '#apps/cli/views/news-view.ts';
+import { shownDigits } from '#apps/cli/views/report-view.ts';
+import type { MeetingVersions, VersionRequest } from '#schemas/versions.ts';
 import { withStore } from './editing.ts';
 
 export function addVersions(program: Command): void {

@@ -2,31 +2,31 @@
 
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { Tally } from '../../../../operations/tasks/queue/enqueue.ts';
-import type { ResultOf } from '../../../../operations/tasks/registry.ts';
-import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
-import type { EnqueueResult } from '../../../../pipeline/intake/enqueue.ts';
-import type { AnswerOptions } from '../../../../pipeline/intake/publication-answer.ts';
-import type { Priority } from '../../../../pipeline/queue/jobs.ts';
-import { archiveOf } from '../../archive.ts';
-import { jobsText, waitingText } from '../../assist/jobs.ts';
-import { addModelOptions, askModelReads, choiceOptions } from '../../assist/options.ts';
-import { addExamples } from '../../examples.ts';
-import { exitCodeOfSkipped } from '../../exit.ts';
-import { addInputOptions, announceFolders, type FileOptions, reportOption } from '../../intake/join-pages.ts';
-import { metadataText, showWarnings } from '../../intake/metadata-options.ts';
-import { addAnswerOptions, askPublication, stricterAnswerLines } from '../../intake/publication-answer.ts';
-import { returnedLines, sourceChangeLines } from '../../intake/replacements.ts';
-import { laterInterruption } from '../../interruption.ts';
-import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
-import { noSplitOption, storeOption } from '../../options.ts';
-import { forceProfileOption, profileOption } from '../../profile-options.ts';
-import { type Settings, settingsOf } from '../../settings.ts';
-import { counted, notice, notices, oneLine, print, printJson } from '../../terminal.ts';
-import { batchText, showBatchProgress } from '../../views/batch-view.ts';
-import { row, skippedText, skipWarnings, usageText } from '../../views/report-view.ts';
-import { showTaskWarnings } from '../../warnings.ts';
-import { withWildcards } from '../../wildcards.ts';
+import { archiveOf } from '#apps/cli/archive.ts';
+import { jobsText, waitingText } from '#apps/cli/assist/jobs.ts';
+import { addModelOptions, askModelReads, choiceOptions } from '#apps/cli/assist/options.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { exitCodeOfSkipped } from '#apps/cli/exit.ts';
+import { addInputOptions, announceFolders, type FileOptions, reportOption } from '#apps/cli/intake/join-pages.ts';
+import { metadataText, showWarnings } from '#apps/cli/intake/metadata-options.ts';
+import { addAnswerOptions, askPublication, stricterAnswerLines } from '#apps/cli/intake/publication-answer.ts';
+import { returnedLines, sourceChangeLines } from '#apps/cli/intake/replacements.ts';
+import { laterInterruption } from '#apps/cli/interruption.ts';
+import { addReadingOptions, withoutDefaults } from '#apps/cli/ocr-options.ts';
+import { noSplitOption, storeOption } from '#apps/cli/options.ts';
+import { forceProfileOption, profileOption } from '#apps/cli/profile-options.ts';
+import { type Settings, settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, notices, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { batchText, showBatchProgress } from '#apps/cli/views/batch-view.ts';
+import { row, skippedText, skipWarnings, usageText } from '#apps/cli/views/report-view.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import { withWildcards } from '#apps/cli/wildcards.ts';
+import type { Tally } from '#operations/tasks/queue/enqueue.ts';
+import type { ResultOf } from '#operations/tasks/registry.ts';
+import type { EnqueueResult } from '#pipeline/jobs/intake/enqueue.ts';
+import type { AnswerOptions } from '#pipeline/jobs/intake/publication-answer.ts';
+import type { Priority } from '#pipeline/jobs/queue/jobs.ts';
+import { errorTable, MinutebookError } from '#pipeline/system/errors.ts';
 
 interface EnqueueOptions extends FileOptions, AnswerOptions {
   readonly store: string;
@@ -100,7 +100,7 @@ async function enqueuePaths(paths: string[], options: EnqueueOptions, command: C
     ...rest
   } = options;
   const input = { ...rest, paths, limits, profiles };
-  if (options.dryRun) return (await import('../../assist/estimates.ts')).estimateFiles(input, command);
+  if (options.dryRun) return (await import('#apps/cli/assist/estimates.ts')).estimateFiles(input, command);
   if (endpointOptions.some((name) => command.getOptionValueSource(name) === 'cli'))
     throw new MinutebookError(
       'bad_args',

@@ -1,17 +1,17 @@
 // `minutebook serve`: runs the HTTP API and the review app behind server keys.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import type { ModelOptions } from '../../../../assist/endpoint/settings.ts';
-import { configuredServices } from '../../../../pipeline/config/services.ts';
-import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '../../../server/access-keys.ts';
-import { catalogueOption } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
-import { noSplitOption, storeOption } from '../../options.ts';
-import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '../../server-options.ts';
-import { settingsOf } from '../../settings.ts';
-import { notice, print, printJson } from '../../terminal.ts';
-import { updateEveryOption } from '../../update/every.ts';
+import { catalogueOption } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '#apps/cli/ocr-options.ts';
+import { noSplitOption, storeOption } from '#apps/cli/options.ts';
+import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '#apps/cli/server-options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { notice, print, printJson } from '#apps/cli/terminal.ts';
+import { updateEveryOption } from '#apps/cli/update/every.ts';
+import { configuredKeys, newKey, type Scope, scopes, scopesFrom } from '#apps/server/access-keys.ts';
+import type { ModelOptions } from '#assist/endpoint/settings.ts';
+import { configuredServices } from '#pipeline/system/config/services.ts';
 
 interface ServeOptions extends OcrOptions, ModelOptions {
   readonly store: string;
@@ -81,9 +81,9 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     makeKey(options.newKey, options.label ?? '', json);
     return;
   }
-  if (options.dryRun) return (await import('../../assist/estimates.ts')).estimateStore(options, command);
+  if (options.dryRun) return (await import('#apps/cli/assist/estimates.ts')).estimateStore(options, command);
   // Loaded here, so that no other command has to wait for it.
-  const { serve } = await import('../../../server/serve.ts');
+  const { serve } = await import('#apps/server/serve.ts');
   const stop = untilStopped();
   const serving = await serve({
     store: options.store,

@@ -1,12 +1,12 @@
 // `minutebook sweep`: what a store has without result and without job goes into the queue again.
 
 import type { Command } from 'commander';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { addReadingOptions, type OcrOptions } from '../../ocr-options.ts';
-import { noSplitOption, storeOption } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, print, printJson } from '../../terminal.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addReadingOptions, type OcrOptions } from '#apps/cli/ocr-options.ts';
+import { noSplitOption, storeOption } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, print, printJson } from '#apps/cli/terminal.ts';
 
 export function addSweep(program: Command): void {
   const command = program

@@ -2,21 +2,21 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
-import { type ModelOptions, requireModel, wantsModel } from '../../../../assist/endpoint/settings.ts';
-import { describeMachine } from '../../../../pipeline/config/machine.ts';
-import { demandRedis } from '../../../../pipeline/config/services.ts';
-import { type QueueName, queueNames } from '../../../../pipeline/queue/jobs.ts';
-import { queueLimits } from '../../../../pipeline/queue/limits.ts';
-import { openWorkerNode, type WorkerNodeEvent } from '../../../../pipeline/queue/worker-node.ts';
-import { clearTemporaryFolders } from '../../../../pipeline/temporary-folders.ts';
-import { tellIfUpgradeDue } from '../../archive.ts';
-import { addModelOptions, rateOption } from '../../assist/options.ts';
-import { addExamples } from '../../examples.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
-import { noSplitOption, storeOption } from '../../options.ts';
-import { untilStopped } from '../../server-options.ts';
-import { settingsOf } from '../../settings.ts';
-import { notice, oneLine, printable } from '../../terminal.ts';
+import { tellIfUpgradeDue } from '#apps/cli/archive.ts';
+import { addModelOptions, rateOption } from '#apps/cli/assist/options.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '#apps/cli/ocr-options.ts';
+import { noSplitOption, storeOption } from '#apps/cli/options.ts';
+import { untilStopped } from '#apps/cli/server-options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { notice, oneLine, printable } from '#apps/cli/terminal.ts';
+import { type ModelOptions, requireModel, wantsModel } from '#assist/endpoint/settings.ts';
+import { type QueueName, queueNames } from '#pipeline/jobs/queue/jobs.ts';
+import { queueLimits } from '#pipeline/jobs/queue/limits.ts';
+import { openWorkerNode, type WorkerNodeEvent } from '#pipeline/jobs/queue/worker-node.ts';
+import { describeMachine } from '#pipeline/system/config/machine.ts';
+import { demandRedis } from '#pipeline/system/config/services.ts';
+import { clearTemporaryFolders } from '#pipeline/system/temporary-folders.ts';
 
 interface WorkOptions extends OcrOptions, ModelOptions {
   readonly modelRate: number;
@@ -71,7 +71,7 @@ async function work(options: WorkOptions, command: Command): Promise<void> {
     onEvent: (word) => show(word, { json, quiet }),
   });
   const modelWork =
-    model && (await (await import('../../assist/worker.ts')).startModelWork(model, options, { json, quiet, jobs }));
+    model && (await (await import('#apps/cli/assist/worker.ts')).startModelWork(model, options, { json, quiet, jobs }));
   await tellIfUpgradeDue(command);
   if (!quiet) notice(`Working on ${options.store}, ${jobs} at a time. Press Ctrl-C to shut down gracefully.`);
   await stop;

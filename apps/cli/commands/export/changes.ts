@@ -3,17 +3,17 @@
 import { once } from 'node:events';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { Change, FailureChange } from '../../../../exports/changes/entry.ts';
-import type { ChangePage } from '../../../../exports/changes/feed.ts';
-import { exportLimits } from '../../../../exports/limits.ts';
-import type { Warning } from '../../../../operations/tasks/warning.ts';
-import { archiveOf } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { storeOption, wholeNumber } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, print, printable, printJson } from '../../terminal.ts';
-import { shownDigits } from '../../views/report-view.ts';
-import { showTaskWarnings } from '../../warnings.ts';
+import { archiveOf } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { storeOption, wholeNumber } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, print, printable, printJson } from '#apps/cli/terminal.ts';
+import { shownDigits } from '#apps/cli/views/report-view.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import type { Change, FailureChange } from '#exports/changes/entry.ts';
+import type { ChangePage } from '#exports/changes/feed.ts';
+import { exportLimits } from '#exports/limits.ts';
+import type { Warning } from '#operations/tasks/warning.ts';
 
 interface ChangesOptions {
   readonly store: string;

@@ -1,23 +1,23 @@
 // `minutebook export`: the records of a store in the shape that somebody else needs.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { offsetFormat } from '../../../../exports/date-time.ts';
-import type { ExportSummary } from '../../../../exports/export.ts';
-import { exportFormats } from '../../../../exports/formats.ts';
-import { unknownAddress } from '../../../../exports/oparl/addresses.ts';
-import { keepHeapSmall } from '../../../../exports/small-heap.ts';
-import type { InputOf } from '../../../../operations/tasks/registry.ts';
-import { errorTable } from '../../../../pipeline/errors.ts';
-import { runTask } from '../../archive.ts';
-import { catalogueOption } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { laterInterruption } from '../../interruption.ts';
-import { failIfLacking } from '../../lacking.ts';
-import { storeOption } from '../../options.ts';
-import { type Counting, startCounting } from '../../progress/counting.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, print, printJson } from '../../terminal.ts';
-import { showTaskWarnings } from '../../warnings.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { catalogueOption } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { laterInterruption } from '#apps/cli/interruption.ts';
+import { failIfLacking } from '#apps/cli/lacking.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, print, printJson } from '#apps/cli/terminal.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import { offsetFormat } from '#exports/date-time.ts';
+import type { ExportSummary } from '#exports/export.ts';
+import { exportFormats } from '#exports/formats.ts';
+import { unknownAddress } from '#exports/oparl/addresses.ts';
+import { keepHeapSmall } from '#exports/small-heap.ts';
+import type { InputOf } from '#operations/tasks/registry.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 import { leftOutText, outdatedText, unclearedText } from './uncleared.ts';
 
 type ExportOptions = InputOf<'export'> & { readonly store: string; readonly catalogue?: string };

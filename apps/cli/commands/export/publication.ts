@@ -1,14 +1,14 @@
 // `minutebook publication`: says whether the public may see stored files.
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { AnswerChange, AnswerReport } from '../../../../schemas/edits/publication-answer.ts';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { addAnswerOptions, newFilesText } from '../../intake/publication-answer.ts';
-import { storeOption } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, notice, oneLine, print, printJson, quotedPath } from '../../terminal.ts';
-import { shownDigits } from '../../views/report-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addAnswerOptions, newFilesText } from '#apps/cli/intake/publication-answer.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, oneLine, print, printJson, quotedPath } from '#apps/cli/terminal.ts';
+import { shownDigits } from '#apps/cli/views/report-view.ts';
+import type { AnswerChange, AnswerReport } from '#schemas/edits/publication-answer.ts';
 
 const changes = {
   alreadyPublic: 'already-public',

@@ -2,23 +2,18 @@
 
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { Run, UncountedStep } from '../../../../exports/site/documents/sources.ts';
-import {
-  type PublishReport,
-  type ReportedDocument,
-  type SiteOptions,
-  siteLocales,
-} from '../../../../exports/site/options.ts';
-import { editedText } from '../../../../exports/site/report.ts';
-import { keepHeapSmall } from '../../../../exports/small-heap.ts';
-import { errorTable } from '../../../../pipeline/errors.ts';
-import { archiveOf } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { laterInterruption } from '../../interruption.ts';
-import { noRememberOption, storeOption } from '../../options.ts';
-import { type Counting, startCounting } from '../../progress/counting.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
+import { archiveOf } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { laterInterruption } from '#apps/cli/interruption.ts';
+import { noRememberOption, storeOption } from '#apps/cli/options.ts';
+import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import type { Run, UncountedStep } from '#exports/site/documents/sources.ts';
+import { type PublishReport, type ReportedDocument, type SiteOptions, siteLocales } from '#exports/site/options.ts';
+import { editedText } from '#exports/site/report.ts';
+import { keepHeapSmall } from '#exports/small-heap.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 import { leftOutText } from './uncleared.ts';
 
 /** Names listed for one reason. `--json` has all. */

@@ -2,18 +2,18 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
-import { indexName, passageIndexName } from '../../../../exports/opensearch/index-template.ts';
-import { credentialVariables, type Engine, engines, validIndexName } from '../../../../exports/push/engines.ts';
-import type { PushSummary } from '../../../../exports/push/push.ts';
-import { keepHeapSmall } from '../../../../exports/small-heap.ts';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { listenForInterruption } from '../../interruption.ts';
-import { failIfLacking } from '../../lacking.ts';
-import { noRememberOption, storeOption } from '../../options.ts';
-import { type Counting, startCounting } from '../../progress/counting.ts';
-import { type Settings, settingsOf } from '../../settings.ts';
-import { counted, notice, oneLine, print } from '../../terminal.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { listenForInterruption } from '#apps/cli/interruption.ts';
+import { failIfLacking } from '#apps/cli/lacking.ts';
+import { noRememberOption, storeOption } from '#apps/cli/options.ts';
+import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
+import { type Settings, settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, oneLine, print } from '#apps/cli/terminal.ts';
+import { indexName, passageIndexName } from '#exports/opensearch/index-template.ts';
+import { credentialVariables, type Engine, engines, validIndexName } from '#exports/push/engines.ts';
+import type { PushSummary } from '#exports/push/push.ts';
+import { keepHeapSmall } from '#exports/small-heap.ts';
 import { leftOutText, outdatedText, unclearedText } from './uncleared.ts';
 
 interface PushOptions {

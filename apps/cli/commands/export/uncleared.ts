@@ -1,6 +1,7 @@
 // Says what `export`, `push` and `publish` left out, and what they did with documents that nobody has cleared.
-import type { LeftOutCounts } from '../../../../pipeline/public/left-out.ts';
-import { counted } from '../../terminal.ts';
+
+import { counted } from '#apps/cli/terminal.ts';
+import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
 
 /** Empty if there were none. */
 export function unclearedText({ uncleared, onlyCleared }: { uncleared?: number; onlyCleared?: boolean }): string {

@@ -2,15 +2,15 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { RejectedFile } from '../../../../pipeline/intake/files/rejected.ts';
-import { sharedAdvice } from '../../../../pipeline/store/records/quality.ts';
-import type { CurrentFailure } from '../../../../pipeline/store/records/status.ts';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { storeOption } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { ownAdviceText, shownDigits } from '../../views/report-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { ownAdviceText, shownDigits } from '#apps/cli/views/report-view.ts';
+import type { RejectedFile } from '#pipeline/jobs/intake/files/rejected.ts';
+import { sharedAdvice } from '#pipeline/store/records/quality.ts';
+import type { CurrentFailure } from '#pipeline/store/records/status.ts';
 
 export function addFailures(program: Command): void {
   const command = program

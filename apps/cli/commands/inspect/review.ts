@@ -6,19 +6,19 @@ import os from 'node:os';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
 import pc from 'picocolors';
-import type { ModelOptions } from '../../../../assist/endpoint/settings.ts';
-import { localAuthor } from '../../../../pipeline/review/corrections/local.ts';
-import type { ReviewServer } from '../../../server/review.ts';
-import { tellIfUpgradeDue } from '../../archive.ts';
-import { catalogueOption } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { addReadingOptions, configurationOf, type OcrOptions } from '../../ocr-options.ts';
-import { noSplitOption, storeOption } from '../../options.ts';
-import { sampleBook, sampleFiles } from '../../samples.ts';
-import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '../../server-options.ts';
-import { settingsOf } from '../../settings.ts';
-import { notice, print, printable, printJson } from '../../terminal.ts';
-import { updateEveryOption } from '../../update/every.ts';
+import { tellIfUpgradeDue } from '#apps/cli/archive.ts';
+import { catalogueOption } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addReadingOptions, configurationOf, type OcrOptions } from '#apps/cli/ocr-options.ts';
+import { noSplitOption, storeOption } from '#apps/cli/options.ts';
+import { sampleBook, sampleFiles } from '#apps/cli/samples.ts';
+import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '#apps/cli/server-options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { notice, print, printable, printJson } from '#apps/cli/terminal.ts';
+import { updateEveryOption } from '#apps/cli/update/every.ts';
+import type { ReviewServer } from '#apps/server/review.ts';
+import type { ModelOptions } from '#assist/endpoint/settings.ts';
+import { localAuthor } from '#pipeline/jobs/review/corrections/local.ts';
 
 interface ReviewOptions extends OcrOptions, ModelOptions {
   readonly store: string;
@@ -68,8 +68,8 @@ export function addReview(program: Command): void {
 
 async function run(options: ReviewOptions, command: Command): Promise<void> {
   const { json, quiet, jobs } = settingsOf(command);
-  if (options.dryRun) return (await import('../../assist/estimates.ts')).estimateStore(options, command);
-  const { serveReview } = await import('../../../server/review.ts');
+  if (options.dryRun) return (await import('#apps/cli/assist/estimates.ts')).estimateStore(options, command);
+  const { serveReview } = await import('#apps/server/review.ts');
   const stop = untilStopped();
   await using demo = options.demo && (await mkdtempDisposable(path.join(os.tmpdir(), 'minutebook-demo-')));
   const server = await serveReview({

@@ -2,21 +2,21 @@
 
 import { open, readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
-import type { ResultOf } from '../../../../operations/tasks/registry.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { parseResult } from '../../../../pipeline/store/records/migrations.ts';
-import { errnoOf, isCorruption } from '../../../../pipeline/system-errors.ts';
-import { archiveOf, archiveWithoutStore, runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { exitCodeOf } from '../../exit.ts';
-import { listenForInterruption } from '../../interruption.ts';
-import { addReadingOptions, type OcrOptions } from '../../ocr-options.ts';
-import { storeOption } from '../../options.ts';
-import { forceProfileOption, type ProfileOptions, profileOption } from '../../profile-options.ts';
-import { settingsOf } from '../../settings.ts';
-import { notice, print, printJson } from '../../terminal.ts';
-import { unmatchedNotice } from '../../views/report-view.ts';
-import { showTaskWarnings } from '../../warnings.ts';
+import { archiveOf, archiveWithoutStore, runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { exitCodeOf } from '#apps/cli/exit.ts';
+import { listenForInterruption } from '#apps/cli/interruption.ts';
+import { addReadingOptions, type OcrOptions } from '#apps/cli/ocr-options.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { forceProfileOption, type ProfileOptions, profileOption } from '#apps/cli/profile-options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { notice, print, printJson } from '#apps/cli/terminal.ts';
+import { unmatchedNotice } from '#apps/cli/views/report-view.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import type { ResultOf } from '#operations/tasks/registry.ts';
+import { parseResult } from '#pipeline/store/records/migrations.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf, isCorruption } from '#pipeline/system/system-errors.ts';
 
 type ShowOptions = OcrOptions & ProfileOptions & { readonly store: string };
 
@@ -59,7 +59,7 @@ type Found = Shown['found'];
 
 /** Its modules load the word lists of all languages, which `--json` does not need. */
 async function textOf({ found, hold, publication }: Shown): Promise<string> {
-  const { failureText, recordText } = await import('../../views/record-view.ts');
+  const { failureText, recordText } = await import('#apps/cli/views/record-view.ts');
   return found.type === 'minutes' ? recordText(found, hold, publication) : failureText(found);
 }
 

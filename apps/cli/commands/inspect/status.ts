@@ -2,19 +2,16 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { JobCounts } from '../../../../assist/runs/jobs.ts';
-import type { BatchStatus } from '../../../../pipeline/intake/batch-status.ts';
-import type { StoreStatus } from '../../../../pipeline/store/records/status.ts';
-import { archiveOf } from '../../archive.ts';
-import { jobsText } from '../../assist/jobs.ts';
-import { addExamples } from '../../examples.ts';
-import { returnedLines, sourceChangeLines } from '../../intake/replacements.ts';
-import { listenForInterruption } from '../../interruption.ts';
-import { storeOption } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, notices, print, printable, printJson } from '../../terminal.ts';
-import { batchText } from '../../views/batch-view.ts';
-import { showPulse } from '../../views/pulse-view.ts';
+import { archiveOf } from '#apps/cli/archive.ts';
+import { jobsText } from '#apps/cli/assist/jobs.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { returnedLines, sourceChangeLines } from '#apps/cli/intake/replacements.ts';
+import { listenForInterruption } from '#apps/cli/interruption.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, notices, print, printable, printJson } from '#apps/cli/terminal.ts';
+import { batchText } from '#apps/cli/views/batch-view.ts';
+import { showPulse } from '#apps/cli/views/pulse-view.ts';
 import {
   failuresText,
   gradesText,
@@ -22,8 +19,11 @@ import {
   lookFirstText,
   poorPagesText,
   row,
-} from '../../views/report-view.ts';
-import { showTaskWarnings } from '../../warnings.ts';
+} from '#apps/cli/views/report-view.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import type { JobCounts } from '#assist/runs/jobs.ts';
+import type { BatchStatus } from '#pipeline/jobs/intake/batch-status.ts';
+import type { StoreStatus } from '#pipeline/store/records/status.ts';
 
 export function addStatus(program: Command): void {
   const command = program

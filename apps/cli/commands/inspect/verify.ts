@@ -2,13 +2,13 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { errorTable } from '../../../../pipeline/errors.ts';
-import type { Checked } from '../../../../pipeline/store/records/verification.ts';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { storeOption } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, print, printable, printJson } from '../../terminal.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, print, printable, printJson } from '#apps/cli/terminal.ts';
+import type { Checked } from '#pipeline/store/records/verification.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 
 export function addVerify(program: Command): void {
   const command = program

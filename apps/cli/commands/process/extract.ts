@@ -3,21 +3,21 @@
 import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Command } from 'commander';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { archiveWithoutStore } from '../../archive.ts';
-import { addModelOptions, choiceOptions } from '../../assist/options.ts';
-import { showAssistReport } from '../../assist/report.ts';
-import { type Delivery, toFolder, toStandardOutput } from '../../delivery.ts';
-import { addExamples } from '../../examples.ts';
-import { addInputOptions, type FileOptions, reportOption } from '../../intake/join-pages.ts';
-import { addReadingOptions } from '../../ocr-options.ts';
-import { noTaggerOption, strictOption } from '../../options.ts';
-import { forceProfileOption, profileOption } from '../../profile-options.ts';
-import { startCounting } from '../../progress/counting.ts';
-import { displayRun } from '../../reported-run.ts';
-import { settingsOf } from '../../settings.ts';
-import { printJson } from '../../terminal.ts';
-import { withWildcards } from '../../wildcards.ts';
+import { archiveWithoutStore } from '#apps/cli/archive.ts';
+import { addModelOptions, choiceOptions } from '#apps/cli/assist/options.ts';
+import { showAssistReport } from '#apps/cli/assist/report.ts';
+import { type Delivery, toFolder, toStandardOutput } from '#apps/cli/delivery.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addInputOptions, type FileOptions, reportOption } from '#apps/cli/intake/join-pages.ts';
+import { addReadingOptions } from '#apps/cli/ocr-options.ts';
+import { noTaggerOption, strictOption } from '#apps/cli/options.ts';
+import { forceProfileOption, profileOption } from '#apps/cli/profile-options.ts';
+import { startCounting } from '#apps/cli/progress/counting.ts';
+import { displayRun } from '#apps/cli/reported-run.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { printJson } from '#apps/cli/terminal.ts';
+import { withWildcards } from '#apps/cli/wildcards.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 interface ExtractOptions extends FileOptions {
   readonly out?: string;

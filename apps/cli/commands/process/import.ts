@@ -1,27 +1,27 @@
 // `minutebook import`: PDFs into a store, resumable, with a report at the end.
 
 import type { Command } from 'commander';
-import type { Defaults } from '../../../../catalogue/links/edits/organization-requests.ts';
-import type { Inheritance } from '../../../../catalogue/protection/inherit.ts';
-import type { AnswerOptions } from '../../../../pipeline/intake/publication-answer.ts';
-import { isS3Address } from '../../../../pipeline/store/objects/s3/address.ts';
-import { archiveOf } from '../../archive.ts';
-import { addModelOptions, askModelReads, choiceOptions } from '../../assist/options.ts';
-import { addExamples } from '../../examples.ts';
-import { addDefaultOptions } from '../../intake/default-options.ts';
-import type { FileOptions } from '../../intake/join-pages.ts';
-import { addInputOptions, reportOption } from '../../intake/join-pages.ts';
-import { type ListOptions, listAddresses } from '../../intake/list.ts';
-import { addAnswerOptions, askPublication } from '../../intake/publication-answer.ts';
-import { addWebOptions, webHooks } from '../../intake/web.ts';
-import { inheritEarly } from '../../masks/inheritance.ts';
-import { addReadingOptions, withoutDefaults } from '../../ocr-options.ts';
-import { noRememberOption, noSplitOption, storeOption, strictOption } from '../../options.ts';
-import { forceProfileOption, profileOption } from '../../profile-options.ts';
-import { withCatalogueProgress } from '../../progress/catalogue-progress.ts';
-import { displayRun } from '../../reported-run.ts';
-import { settingsOf } from '../../settings.ts';
-import { withWildcards } from '../../wildcards.ts';
+import { archiveOf } from '#apps/cli/archive.ts';
+import { addModelOptions, askModelReads, choiceOptions } from '#apps/cli/assist/options.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addDefaultOptions } from '#apps/cli/intake/default-options.ts';
+import type { FileOptions } from '#apps/cli/intake/join-pages.ts';
+import { addInputOptions, reportOption } from '#apps/cli/intake/join-pages.ts';
+import { type ListOptions, listAddresses } from '#apps/cli/intake/list.ts';
+import { addAnswerOptions, askPublication } from '#apps/cli/intake/publication-answer.ts';
+import { addWebOptions, webHooks } from '#apps/cli/intake/web.ts';
+import { inheritEarly } from '#apps/cli/masks/inheritance.ts';
+import { addReadingOptions, withoutDefaults } from '#apps/cli/ocr-options.ts';
+import { noRememberOption, noSplitOption, storeOption, strictOption } from '#apps/cli/options.ts';
+import { forceProfileOption, profileOption } from '#apps/cli/profile-options.ts';
+import { withCatalogueProgress } from '#apps/cli/progress/catalogue-progress.ts';
+import { displayRun } from '#apps/cli/reported-run.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { withWildcards } from '#apps/cli/wildcards.ts';
+import type { Defaults } from '#catalogue/links/edits/organization-requests.ts';
+import type { Inheritance } from '#catalogue/protection/inherit.ts';
+import type { AnswerOptions } from '#pipeline/jobs/intake/publication-answer.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 
 interface ImportOptions extends FileOptions, Defaults, AnswerOptions, ListOptions {
   readonly list?: true;

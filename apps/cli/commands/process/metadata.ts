@@ -2,18 +2,18 @@
 
 import { type Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
-import type { MetadataOptions } from '../../../../pipeline/edits/metadata/finding-aid.ts';
-import type { Cell } from '../../../../pipeline/edits/metadata/values.ts';
-import { errorTable, MinutebookError } from '../../../../pipeline/errors.ts';
-import type { MetadataUpdate } from '../../../../pipeline/review/metadata.ts';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { dateOrderOption, metadataText, pathPatternOption, showWarnings } from '../../intake/metadata-options.ts';
-import { warnOfVersion } from '../../intake/other-versions.ts';
-import { storeOption } from '../../options.ts';
-import { type Settings, settingsOf } from '../../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
-import { suppliedLines } from '../../views/record-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { dateOrderOption, metadataText, pathPatternOption, showWarnings } from '#apps/cli/intake/metadata-options.ts';
+import { warnOfVersion } from '#apps/cli/intake/other-versions.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { type Settings, settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { suppliedLines } from '#apps/cli/views/record-view.ts';
+import type { MetadataUpdate } from '#pipeline/jobs/review/metadata.ts';
+import type { MetadataOptions } from '#pipeline/stages/edits/metadata/finding-aid.ts';
+import type { Cell } from '#pipeline/stages/edits/metadata/values.ts';
+import { errorTable, MinutebookError } from '#pipeline/system/errors.ts';
 
 interface Options extends MetadataOptions {
   readonly store: string;

@@ -2,22 +2,22 @@
 
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { whereColumns } from '../../../../exports/selection/where.ts';
-import type { ResultOf } from '../../../../operations/tasks/registry.ts';
-import { errorTable } from '../../../../pipeline/errors.ts';
-import { runTask } from '../../archive.ts';
-import { addCatalogueOptions, type CatalogueOptions } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { exitCodeOf, tell } from '../../exit.ts';
-import { listenForInterruption } from '../../interruption.ts';
-import { showLostApprovals } from '../../lost-approvals.ts';
-import { addReadingOptions, type OcrOptions, withoutDefaults } from '../../ocr-options.ts';
-import { noSplitOption } from '../../options.ts';
-import { startCounting } from '../../progress/counting.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, print, printJson } from '../../terminal.ts';
-import { changesText, differencesText } from '../../views/differences-view.ts';
-import { showTaskWarnings } from '../../warnings.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addCatalogueOptions, type CatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { exitCodeOf, tell } from '#apps/cli/exit.ts';
+import { listenForInterruption } from '#apps/cli/interruption.ts';
+import { showLostApprovals } from '#apps/cli/lost-approvals.ts';
+import { addReadingOptions, type OcrOptions, withoutDefaults } from '#apps/cli/ocr-options.ts';
+import { noSplitOption } from '#apps/cli/options.ts';
+import { startCounting } from '#apps/cli/progress/counting.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, print, printJson } from '#apps/cli/terminal.ts';
+import { changesText, differencesText } from '#apps/cli/views/differences-view.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import { whereColumns } from '#exports/selection/where.ts';
+import type { ResultOf } from '#operations/tasks/registry.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 
 interface ReextractOptions extends CatalogueOptions, OcrOptions {
   readonly where: string;

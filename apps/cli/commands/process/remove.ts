@@ -3,16 +3,16 @@
 import { createInterface } from 'node:readline/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { RemovalPlan } from '../../../../operations/remove/plan.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { runTask } from '../../archive.ts';
-import { catalogueOption } from '../../catalogue-access.ts';
-import { addExamples } from '../../examples.ts';
-import { warnOfVersion } from '../../intake/other-versions.ts';
-import { storeOption } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
-import { shownDigits } from '../../views/report-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { catalogueOption } from '#apps/cli/catalogue-access.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { warnOfVersion } from '#apps/cli/intake/other-versions.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { shownDigits } from '#apps/cli/views/report-view.ts';
+import type { RemovalPlan } from '#operations/remove/plan.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 interface RemoveOptions {
   readonly wholeFile?: true;

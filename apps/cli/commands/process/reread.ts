@@ -2,18 +2,18 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import pc from 'picocolors';
-import type { AutoEngine } from '../../../../pipeline/config/ocr-models/engine-choice.ts';
-import { errorTable } from '../../../../pipeline/errors.ts';
-import type { RereadFile } from '../../../../pipeline/review/reread.ts';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { listenForInterruption } from '../../interruption.ts';
-import { storeOption } from '../../options.ts';
-import type { Counting } from '../../progress/counting.ts';
-import { startCounting } from '../../progress/counting.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
-import { poorPagesText, row } from '../../views/report-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { listenForInterruption } from '#apps/cli/interruption.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import type { Counting } from '#apps/cli/progress/counting.ts';
+import { startCounting } from '#apps/cli/progress/counting.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { poorPagesText, row } from '#apps/cli/views/report-view.ts';
+import type { RereadFile } from '#pipeline/jobs/review/reread.ts';
+import type { AutoEngine } from '#pipeline/system/config/ocr-models/engine-choice.ts';
+import { errorTable } from '#pipeline/system/errors.ts';
 
 interface RereadOptions {
   readonly store: string;

@@ -1,15 +1,15 @@
 // `minutebook retry`: processes failed, unfinished and outdated documents again.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { type ErrorCode, errorCode } from '../../../../schemas/failure.ts';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { addReadingOptions, type OcrOptions, withoutDefaults } from '../../ocr-options.ts';
-import { noSplitOption, storeOption, strictOption } from '../../options.ts';
-import { displayRun } from '../../reported-run.ts';
-import { settingsOf } from '../../settings.ts';
-import { notice } from '../../terminal.ts';
-import { showTaskWarnings } from '../../warnings.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { addReadingOptions, type OcrOptions, withoutDefaults } from '#apps/cli/ocr-options.ts';
+import { noSplitOption, storeOption, strictOption } from '#apps/cli/options.ts';
+import { displayRun } from '#apps/cli/reported-run.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { notice } from '#apps/cli/terminal.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import { type ErrorCode, errorCode } from '#schemas/failure.ts';
 
 interface RetryOptions extends OcrOptions {
   readonly store: string;

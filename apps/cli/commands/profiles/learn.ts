@@ -2,25 +2,31 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
-import { type GoldDocument, readGold } from '../../../../evaluation/gold-set.ts';
-import { alignedCounts, type Example, exampleOf, maxExamples } from '../../../../learning/profile/example.ts';
-import { learnProfile } from '../../../../learning/profile/learn.ts';
-import { adviceAgainst, leaveOneOutLines } from '../../../../learning/profile/report-text.ts';
-import type { PagesOf } from '../../../../learning/series.ts';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { checkProfile, readProfile } from '../../../../pipeline/profiles/file.ts';
-import { checkModelFiles } from '../../../../pipeline/tagger/model-files.ts';
-import { extractRuleFacts } from '../../../../pipeline/workers/extract-pages.ts';
-import { type Profile, profileLimits, profileVersion } from '../../../../schemas/learning/profile.ts';
-import { learnInStore, type StoreLearnOptions } from '../../corrections/learn-store.ts';
-import { addExamples } from '../../examples.ts';
-import { reportSkipped, withLabelledPages } from '../../labelled-pages.ts';
-import { limitOption } from '../../limit-option.ts';
-import { configurationOf, type OcrOptions, ocrEngineOption, ocrLanguagesOption, ocrOption } from '../../ocr-options.ts';
-import { storeOption } from '../../options.ts';
-import { writeBelow } from '../../out-folder.ts';
-import { type Settings, settingsOf } from '../../settings.ts';
-import { counted, notice, oneLine, print, printJson } from '../../terminal.ts';
+import { learnInStore, type StoreLearnOptions } from '#apps/cli/corrections/learn-store.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { reportSkipped, withLabelledPages } from '#apps/cli/labelled-pages.ts';
+import { limitOption } from '#apps/cli/limit-option.ts';
+import {
+  configurationOf,
+  type OcrOptions,
+  ocrEngineOption,
+  ocrLanguagesOption,
+  ocrOption,
+} from '#apps/cli/ocr-options.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { writeBelow } from '#apps/cli/out-folder.ts';
+import { type Settings, settingsOf } from '#apps/cli/settings.ts';
+import { counted, notice, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { type GoldDocument, readGold } from '#evaluation/gold-set.ts';
+import { alignedCounts, type Example, exampleOf, maxExamples } from '#learning/profile/example.ts';
+import { learnProfile } from '#learning/profile/learn.ts';
+import { adviceAgainst, leaveOneOutLines } from '#learning/profile/report-text.ts';
+import type { PagesOf } from '#learning/series.ts';
+import { extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { checkProfile, readProfile } from '#pipeline/stages/profiles/file.ts';
+import { checkModelFiles } from '#pipeline/stages/tagger/model-files.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { type Profile, profileLimits, profileVersion } from '#schemas/learning/profile.ts';
 
 interface LearnOptions extends OcrOptions {
   readonly gold: string;

@@ -1,16 +1,16 @@
 // `minutebook profiles`: lists, adds, shows and removes the profiles of a store.
 
 import type { Command } from 'commander';
-import { profileJson } from '../../../../pipeline/profiles/offer.ts';
-import { profileDigest } from '../../../../pipeline/store/records/versions.ts';
-import { archiveOf, runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { storeOption } from '../../options.ts';
-import { settingsOf } from '../../settings.ts';
-import { oneLine, print, printJson } from '../../terminal.ts';
-import { tableText } from '../../views/table-view.ts';
-import { showTaskWarnings } from '../../warnings.ts';
-import { withWildcards } from '../../wildcards.ts';
+import { archiveOf, runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { tableText } from '#apps/cli/views/table-view.ts';
+import { showTaskWarnings } from '#apps/cli/warnings.ts';
+import { withWildcards } from '#apps/cli/wildcards.ts';
+import { profileJson } from '#pipeline/stages/profiles/offer.ts';
+import { profileDigest } from '#pipeline/store/records/versions.ts';
 
 const nextStep = 'Existing records are unchanged. `minutebook reextract` previews the effect, and --apply stores it.';
 

@@ -1,15 +1,15 @@
 // `minutebook templates`: the documents of a store, grouped by template.
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import type { TemplateGroup, Templates } from '../../../../pipeline/profiles/templates.ts';
-import { runTask } from '../../archive.ts';
-import { addExamples } from '../../examples.ts';
-import { laterInterruption } from '../../interruption.ts';
-import { storeOption } from '../../options.ts';
-import { type Counting, startCounting } from '../../progress/counting.ts';
-import { settingsOf } from '../../settings.ts';
-import { counted, oneLine, print, printJson } from '../../terminal.ts';
-import { shownDigits } from '../../views/report-view.ts';
+import { runTask } from '#apps/cli/archive.ts';
+import { addExamples } from '#apps/cli/examples.ts';
+import { laterInterruption } from '#apps/cli/interruption.ts';
+import { storeOption } from '#apps/cli/options.ts';
+import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
+import { settingsOf } from '#apps/cli/settings.ts';
+import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
+import { shownDigits } from '#apps/cli/views/report-view.ts';
+import type { TemplateGroup, Templates } from '#pipeline/stages/profiles/templates.ts';
 
 const maxShown = 20;
 

@@ -1,7 +1,7 @@
 // The form that says what the model is to read, and what that may cost.
 import { type ReactNode, useState } from 'react';
-import type { ModelSetup, RunRequest } from '../../../../operations/services/model/schemas.ts';
-import { useMessages } from '../../frame/language.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import type { ModelSetup, RunRequest } from '#operations/services/model/schemas.ts';
 import { messages } from './messages.ts';
 import { setupMessages } from './setup-messages.ts';
 

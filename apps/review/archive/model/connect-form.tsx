@@ -1,17 +1,11 @@
 // The form in which the user of a local app chooses a provider, enters its key, and picks one of its models.
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import {
-  cloudHostOf,
-  type Provider,
-  type ProviderId,
-  providerAt,
-  providers,
-} from '../../../../assist/endpoint/providers.ts';
-import type { ModelNames, Remembered } from '../../../../operations/services/model/schemas.ts';
-import { api } from '../../frame/api.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { api } from '#apps/review/frame/api.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { cloudHostOf, type Provider, type ProviderId, providerAt, providers } from '#assist/endpoint/providers.ts';
+import type { ModelNames, Remembered } from '#operations/services/model/schemas.ts';
 import { RequestFailure } from './failure.tsx';
 import { setupMessages } from './setup-messages.ts';
 

@@ -1,5 +1,5 @@
 // Why a request to the language model failed, and what the user can do about it.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const failureMessages = defineMessages({
   en: {

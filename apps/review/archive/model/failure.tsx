@@ -1,11 +1,11 @@
 // Says in a plain sentence why the model could not be used, and offers to try again.
 import type { ReactNode } from 'react';
-import type { Diagnosis } from '../../../../assist/endpoint/diagnosis.ts';
-import type { FailureCause } from '../../../../operations/services/model/schemas.ts';
-import { ApiError } from '../../frame/api.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
-import { messages as shared } from '../../ui/messages.ts';
+import { ApiError } from '#apps/review/frame/api.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { messages as shared } from '#apps/review/ui/messages.ts';
+import type { Diagnosis } from '#assist/endpoint/diagnosis.ts';
+import type { FailureCause } from '#operations/services/model/schemas.ts';
 import { failureMessages } from './failure-messages.ts';
 
 interface Props {

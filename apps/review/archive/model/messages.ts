@@ -1,5 +1,5 @@
 // The texts of the dialog that sends many meetings to the language model.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const messages = defineMessages({
   en: {

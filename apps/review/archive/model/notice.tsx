@@ -1,12 +1,12 @@
 // Offers a language model once the archive has minutes, and says when uploads go to one.
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { ModelSetup } from '../../../../operations/services/model/schemas.ts';
-import type { ConfiguredModel } from '../../../../schemas/assist/model.ts';
-import { api } from '../../frame/api.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { api } from '#apps/review/frame/api.ts';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import type { ModelSetup } from '#operations/services/model/schemas.ts';
+import type { ConfiguredModel } from '#schemas/assist/model.ts';
 import { setupMessages } from './setup-messages.ts';
 
 const dismissedKey = 'minutebook.model-offer';

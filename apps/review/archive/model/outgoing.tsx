@@ -1,12 +1,12 @@
 // Shows the exact text that a run would send of one of its meetings.
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
-import type { OutgoingText, RunDocuments, RunStatus } from '../../../../operations/services/model/schemas.ts';
-import { api } from '../../frame/api.ts';
-import { useCatalogue } from '../../frame/catalogue.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { QueryState } from '../../ui/states.tsx';
+import { api } from '#apps/review/frame/api.ts';
+import { useCatalogue } from '#apps/review/frame/catalogue.ts';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { QueryState } from '#apps/review/ui/states.tsx';
+import type { OutgoingText, RunDocuments, RunStatus } from '#operations/services/model/schemas.ts';
 import { messages } from './messages.ts';
 
 export function Outgoing({ run }: { readonly run: RunStatus }): ReactNode {

@@ -1,13 +1,13 @@
 // The estimate, the progress and the result of a run, for one document or many.
 import { Fragment, type ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { RunChanges, RunStatus } from '../../../../operations/services/model/schemas.ts';
-import type { AssistResult, ConfiguredModel } from '../../../../schemas/assist/model.ts';
-import { modelMessages } from '../../document/messages/model.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { links } from '../../frame/links.ts';
-import { ProgressBar } from '../../teach/progress.tsx';
+import { modelMessages } from '#apps/review/document/messages/model.ts';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { links } from '#apps/review/frame/links.ts';
+import { ProgressBar } from '#apps/review/teach/progress.tsx';
+import type { RunChanges, RunStatus } from '#operations/services/model/schemas.ts';
+import type { AssistResult, ConfiguredModel } from '#schemas/assist/model.ts';
 import { messages } from './messages.ts';
 import { setupMessages } from './setup-messages.ts';
 

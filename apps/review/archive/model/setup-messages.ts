@@ -1,6 +1,6 @@
 // The texts with which a language model is offered, connected and given its task.
-import { counted } from '../../frame/counted.ts';
-import { defineMessages } from '../../frame/language.tsx';
+import { counted } from '#apps/review/frame/counted.ts';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const setupMessages = defineMessages({
   en: {

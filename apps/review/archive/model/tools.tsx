@@ -1,7 +1,7 @@
 // The offers to read the archive better: with a language model, and poor pages with the OCR models.
 import { type ReactNode, useState } from 'react';
-import type { Overview } from '../../../../catalogue/browse/overview.ts';
-import { useCan } from '../../frame/session.ts';
+import { useCan } from '#apps/review/frame/session.ts';
+import type { Overview } from '#catalogue/browse/overview.ts';
 import { ArchivePoorPages } from '../poor-pages/notice.tsx';
 import { ModelNotice } from './notice.tsx';
 import { ModelRunButton } from './run-dialog.tsx';

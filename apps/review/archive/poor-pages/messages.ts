@@ -1,6 +1,6 @@
 // Messages about poorly read pages and the next step for them.
-import { counted } from '../../frame/counted.ts';
-import { defineMessages } from '../../frame/language.tsx';
+import { counted } from '#apps/review/frame/counted.ts';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const poorPageMessages = defineMessages({
   en: {

@@ -1,12 +1,12 @@
 // Says how many pages are poorly read, and offers the next step: the second OCR engine, and then a language model.
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { PoorPages, Rereading } from '../../../server/routes/poor-pages.ts';
-import { api } from '../../frame/api.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { OcrModelsDownload, useOcrModels } from '../../settings/ocr-models.tsx';
-import { ProgressBar, pollInterval } from '../../teach/progress.tsx';
-import { Button } from '../../ui/button.tsx';
+import { api } from '#apps/review/frame/api.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { OcrModelsDownload, useOcrModels } from '#apps/review/settings/ocr-models.tsx';
+import { ProgressBar, pollInterval } from '#apps/review/teach/progress.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import type { PoorPages, Rereading } from '#apps/server/routes/poor-pages.ts';
 import { poorPageMessages } from './messages.ts';
 
 const [url, runKey] = ['/v1/poor-pages/rereading', ['rereading']];

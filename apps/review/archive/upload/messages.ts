@@ -1,5 +1,5 @@
 // Messages of uploads.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const messages = defineMessages({
   en: {

@@ -1,12 +1,12 @@
 // Offers the OCR models while uploaded scans wait to be read.
 import { useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { api } from '../../frame/api.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
-import { messages } from '../../settings/messages.ts';
-import { OcrModelsDownload, useOcrModels } from '../../settings/ocr-models.tsx';
-import { Button } from '../../ui/button.tsx';
+import { api } from '#apps/review/frame/api.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
+import { messages } from '#apps/review/settings/messages.ts';
+import { OcrModelsDownload, useOcrModels } from '#apps/review/settings/ocr-models.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
 import { isFinished, useUploads } from './upload-queue.ts';
 
 export function ModelsOffer(): ReactNode {

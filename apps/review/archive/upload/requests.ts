@@ -1,13 +1,13 @@
 // Groups files into upload requests. Those that the server has to match or join are packed into a ZIP file.
 
 import { Zip, ZipPassThrough } from 'fflate';
-import { imageExtension, isJpeg2000, isWordName, mayBeText } from '../../../../pipeline/formats/file-kind.ts';
+import { imageExtension, isJpeg2000, isWordName, mayBeText } from '#pipeline/readers/formats/file-kind.ts';
 import {
   isTranscriptionFile,
   markupExtension,
   markupHeadBytes,
-} from '../../../../pipeline/formats/transcriptions/detect.ts';
-import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
+} from '#pipeline/readers/formats/transcriptions/detect.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 
 /** As the options of `import`. */
 export interface UploadOptions {

@@ -1,9 +1,9 @@
 // Uploads one file. It uses XMLHttpRequest, because fetch reports no upload progress.
 
 import type * as z from 'zod';
-import { appHeader } from '../../../server/auth/app-header.ts';
-import type { uploadResponse } from '../../../server/schemas.ts';
-import type { ProblemDetails } from '../../frame/api.ts';
+import type { ProblemDetails } from '#apps/review/frame/api.ts';
+import { appHeader } from '#apps/server/auth/app-header.ts';
+import type { uploadResponse } from '#apps/server/schemas.ts';
 import type { UploadRequest } from './requests.ts';
 
 /** A ZIP file gives several documents. */

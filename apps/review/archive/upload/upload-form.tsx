@@ -2,13 +2,13 @@
 
 import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { useLocation } from 'wouter';
-import { extensions } from '../../../../pipeline/formats/file-kind.ts';
-import type { PublicationAnswer } from '../../../../schemas/edits/publication-answer.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
-import { FindingAidDialog } from '../../manage/finding-aid-dialog.tsx';
-import { AnswerField } from '../../publication/upload-question.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
+import { FindingAidDialog } from '#apps/review/manage/finding-aid-dialog.tsx';
+import { AnswerField } from '#apps/review/publication/upload-question.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { extensions } from '#pipeline/readers/formats/file-kind.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { pickedFiles, useFileDrop } from './file-drop.ts';
 import { messages } from './messages.ts';
 import { isSheet } from './requests.ts';

@@ -2,12 +2,12 @@
 
 import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { links } from '../../frame/links.ts';
-import { messages as answerMessages } from '../../publication/messages.ts';
-import { Badge, type Tone } from '../../ui/badge.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { links } from '#apps/review/frame/links.ts';
+import { messages as answerMessages } from '#apps/review/publication/messages.ts';
+import { Badge, type Tone } from '#apps/review/ui/badge.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
 import { useAdvice } from '../advice.ts';
 import { messages } from './messages.ts';
 import { clearFinished, includeTexts, isFinished, isRead, type Upload, useUploads } from './upload-queue.ts';

@@ -2,10 +2,10 @@
 import PQueue from 'p-queue';
 import { useSyncExternalStore } from 'react';
 import type * as z from 'zod';
-import { isTextName, mailExtension } from '../../../../pipeline/formats/file-kind.ts';
-import type { Replacement } from '../../../../schemas/replacement.ts';
-import type { documentStatus } from '../../../server/schemas.ts';
-import { ApiError, api, type ProblemDetails } from '../../frame/api.ts';
+import { ApiError, api, type ProblemDetails } from '#apps/review/frame/api.ts';
+import type { documentStatus } from '#apps/server/schemas.ts';
+import { isTextName, mailExtension } from '#pipeline/readers/formats/file-kind.ts';
+import type { Replacement } from '#schemas/replacement.ts';
 import { isSheet, requestsFor, type UploadOptions, type UploadRequest } from './requests.ts';
 import { sendFile } from './send-file.ts';
 

@@ -1,8 +1,8 @@
 // The commands that settle doubts with one key, and those that mark several facts.
-import { hull } from '../../../../extractors/annotations/spans.ts';
-import { masksFor } from '../../../../extractors/privacy/masks/protection.ts';
-import { isDismissible } from '../../../../extractors/validation/dismissals.ts';
-import type { Edit, FactValues } from '../../../../schemas/edits/correction.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { masksFor } from '#extractors/privacy/masks/protection.ts';
+import { isDismissible } from '#extractors/validation/dismissals.ts';
+import type { Edit, FactValues } from '#schemas/edits/correction.ts';
 import { selectedFacts, toggled } from '../cursor.ts';
 import { choicesOf } from '../facts/choices.ts';
 import { type Fact, factsOf, passageOf } from '../facts/facts.ts';

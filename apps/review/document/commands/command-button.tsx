@@ -1,7 +1,7 @@
 // Buttons that run a command and show its key.
 import { type ComponentProps, type ReactNode, use } from 'react';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
 import { commandLabels } from '../messages/commands.ts';
 import { CommandContext } from './commands.ts';
 import { type CommandName, keysOf } from './keys.ts';

@@ -1,6 +1,6 @@
 // Collects the commands that the user's key allows, and binds them to the keyboard.
 import { createContext, useEffect, useEffectEvent, useRef } from 'react';
-import { useCan } from '../../frame/session.ts';
+import { useCan } from '#apps/review/frame/session.ts';
 import type { Workspace } from '../workspace.ts';
 import { correctionCommands } from './corrections.ts';
 import { type Commands, commandsFor } from './keys.ts';

@@ -1,11 +1,11 @@
 // The commands that correct a document.
-import { hull } from '../../../../extractors/annotations/spans.ts';
-import { partsAt, peopleOf } from '../../../../extractors/languages/names/names.ts';
-import { unwrapped } from '../../../../extractors/languages/names/wrapped-names.ts';
-import type { Span } from '../../../../extractors/text/span.ts';
-import { isTextName } from '../../../../pipeline/formats/file-kind.ts';
-import type { Edit, FactRole } from '../../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { partsAt, peopleOf } from '#extractors/languages/names/names.ts';
+import { unwrapped } from '#extractors/languages/names/wrapped-names.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { isTextName } from '#pipeline/readers/formats/file-kind.ts';
+import type { Edit, FactRole } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { selectedFacts } from '../cursor.ts';
 import { formValues } from '../editing/fact-form.tsx';
 import { type Fact, factAt, factsOf, isPassage, meetingFields, passageOf, startOf } from '../facts/facts.ts';

@@ -1,13 +1,13 @@
 // Marks a document as reviewed or cleared, and opens the next one of its list that is not.
 import { navigate } from 'wouter/use-browser-location';
-import type { DocumentPage } from '../../../../catalogue/browse/documents.ts';
-import { isCleared } from '../../../../pipeline/public/clearance.ts';
-import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
-import { filterNames } from '../../archive/document-list.tsx';
-import { api } from '../../frame/api.ts';
-import { lastList } from '../../frame/last-list.ts';
-import { links, withQuery } from '../../frame/links.ts';
+import { filterNames } from '#apps/review/archive/document-list.tsx';
+import { api } from '#apps/review/frame/api.ts';
+import { lastList } from '#apps/review/frame/last-list.ts';
+import { links, withQuery } from '#apps/review/frame/links.ts';
+import type { DocumentPage } from '#catalogue/browse/documents.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { Workspace } from '../workspace.ts';
 
 /** The list may lag behind the store, and still show these as not reviewed or not cleared. */

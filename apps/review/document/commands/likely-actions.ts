@@ -1,9 +1,9 @@
 // Guesses from the selected text what a reviewer wants to do with it.
 
-import { findAllDates } from '../../../../extractors/languages/dates/old-dates.ts';
-import { fold } from '../../../../extractors/text/folding.ts';
-import type { Span } from '../../../../extractors/text/span.ts';
-import { findTimes } from '../../../../extractors/text/times.ts';
+import { findAllDates } from '#extractors/languages/dates/old-dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { findTimes } from '#extractors/text/times.ts';
 import { type IndexedText, lineAt } from '../pages/selection.ts';
 import type { CommandName } from './keys.ts';
 

@@ -1,5 +1,5 @@
 // The commands that mask text and clear a document for publication.
-import { isCleared } from '../../../../pipeline/public/clearance.ts';
+import { isCleared } from '#pipeline/public/clearance.ts';
 import { selectedFacts } from '../cursor.ts';
 import { passageOf } from '../facts/facts.ts';
 import type { Workspace } from '../workspace.ts';

@@ -1,8 +1,8 @@
 // The overview of keyboard shortcuts.
 import type { ReactNode } from 'react';
-import { useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
-import { Dialog } from '../../ui/dialog.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
+import { Dialog } from '#apps/review/ui/dialog.tsx';
 import { commandLabels, shortcutMessages } from '../messages/commands.ts';
 import { type CommandName, commandsIn, type KeyGroup, keysOf } from './keys.ts';
 

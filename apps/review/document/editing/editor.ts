@@ -2,9 +2,9 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
 import { useLocation } from 'wouter';
-import type { CorrectionState, Edit } from '../../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
-import { ApiError, wasSaved } from '../../frame/api.ts';
+import { ApiError, wasSaved } from '#apps/review/frame/api.ts';
+import type { CorrectionState, Edit } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { factAt, factsOf } from '../facts/facts.ts';
 import { documentKey } from '../queries.ts';
 import { saveEdits } from './reread.ts';

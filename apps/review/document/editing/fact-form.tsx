@@ -1,9 +1,9 @@
 // The form that changes the values of one fact, or of several of a kind. Only the changed fields are saved.
 import { type ComponentProps, type KeyboardEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
-import { withoutUnconfirmedKinds } from '../../../../extractors/assemble/typed-values.ts';
-import type { Edit, FactValues } from '../../../../schemas/edits/correction.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { withoutUnconfirmedKinds } from '#extractors/assemble/typed-values.ts';
+import type { Edit, FactValues } from '#schemas/edits/correction.ts';
 import type { Fact, FactKind } from '../facts/facts.ts';
 import { type Field, fieldsOf, useValueNames } from '../facts/value-names.ts';
 import { factMessages } from '../messages/facts.ts';

@@ -1,7 +1,7 @@
 // The rows of a form that edit a list: ballots, operative text, amounts, dissent or elected people.
 import { type ComponentProps, type ReactNode, useRef, useState } from 'react';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
 import { type ListField, useValueNames } from '../facts/value-names.ts';
 import { factMessages } from '../messages/facts.ts';
 

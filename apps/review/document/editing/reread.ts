@@ -1,9 +1,10 @@
 // Saves edits, also if the record was read again meanwhile, as happens when a profile has been learned.
-import { recordFacts } from '../../../../extractors/assemble/record-facts.ts';
-import type { Dispute } from '../../../../schemas/dispute.ts';
-import type { CorrectionState, Edit } from '../../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
-import { ApiError, api } from '../../frame/api.ts';
+
+import { ApiError, api } from '#apps/review/frame/api.ts';
+import { recordFacts } from '#extractors/assemble/record-facts.ts';
+import type { Dispute } from '#schemas/dispute.ts';
+import type { CorrectionState, Edit } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { factAt, factsOf } from '../facts/facts.ts';
 
 /** True if an edit was not saved because the facts that it refers to were read differently meanwhile. */

@@ -2,9 +2,9 @@
 import './extracts.css';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { MeetingOutline } from '../../../../catalogue/browse/meeting.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { links } from '../../frame/links.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { links } from '#apps/review/frame/links.ts';
+import type { MeetingOutline } from '#catalogue/browse/meeting.ts';
 import type { Fact } from '../facts/facts.ts';
 import { useWorkspace } from '../workspace.ts';
 import { extractMessages } from './messages.ts';

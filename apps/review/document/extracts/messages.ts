@@ -1,5 +1,5 @@
 // Messages about a meeting whose items are in files of their own.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const extractMessages = defineMessages({
   en: {

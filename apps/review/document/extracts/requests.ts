@@ -1,6 +1,7 @@
 // Reads the meeting that the open document belongs to.
-import type { MeetingOutline } from '../../../../catalogue/browse/meeting.ts';
-import { useCatalogue } from '../../frame/catalogue.ts';
+
+import { useCatalogue } from '#apps/review/frame/catalogue.ts';
+import type { MeetingOutline } from '#catalogue/browse/meeting.ts';
 import { useWorkspace } from '../workspace.ts';
 
 /** Undefined until it is loaded. */

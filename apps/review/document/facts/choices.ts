@@ -1,5 +1,5 @@
 // The values that the digit keys give to a selected fact.
-import type { FactValues } from '../../../../schemas/edits/correction.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
 import type { FactKind } from './facts.ts';
 
 /** At most nine for each kind. The form has the rarer ones. */

@@ -1,5 +1,5 @@
 // Ranks doubts by what an error would cost and by its chance, and makes one doubt of those that recur.
-import type { IssueCode } from '../../../../schemas/codes.ts';
+import type { IssueCode } from '#schemas/codes.ts';
 import { isOptional } from './entry-kinds.ts';
 import { type Fact, type FactKind, isPassage, needsCheck } from './facts.ts';
 import { chances } from './risks.ts';

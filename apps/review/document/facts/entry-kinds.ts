@@ -1,5 +1,5 @@
 // Sorts the entries of To check into kinds, and says which of them are only optional suggestions.
-import { lossAndPrivacyCodes } from '../../../../schemas/codes.ts';
+import { lossAndPrivacyCodes } from '#schemas/codes.ts';
 import type { Fact } from './facts.ts';
 
 /** Such as `VOTE_UNEXPLAINED`, `suggested decision` or `decision withoutVote`. */

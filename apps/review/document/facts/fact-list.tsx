@@ -10,9 +10,9 @@ import {
   useEffectEvent,
   useRef,
 } from 'react';
-import { useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
-import { Badge } from '../../ui/badge.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
+import { Badge } from '#apps/review/ui/badge.tsx';
 import { CommandContext } from '../commands/commands.ts';
 import { selectRow, stepFact } from '../commands/navigation.ts';
 import { selectedFacts, toggled } from '../cursor.ts';

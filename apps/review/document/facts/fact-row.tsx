@@ -1,11 +1,11 @@
 // The content of one row in the list of facts.
 
 import { memo, type ReactNode } from 'react';
-import type { Reason } from '../../../../extractors/privacy/closures/withheld.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Badge } from '../../ui/badge.tsx';
-import { TermBadge } from '../../ui/term.tsx';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Badge } from '#apps/review/ui/badge.tsx';
+import { TermBadge } from '#apps/review/ui/term.tsx';
+import type { Reason } from '#extractors/privacy/closures/withheld.ts';
 import { disputeMessages } from '../messages/disputes.ts';
 import { factMessages } from '../messages/facts.ts';
 import { issueTitles } from '../messages/issues.ts';

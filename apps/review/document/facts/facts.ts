@@ -1,19 +1,19 @@
 // Flattens a record into one list of facts and issues, in the order in which they are shown.
 
-import { isSecondaryField, secondaryFacts } from '../../../../extractors/assemble/secondary-facts.ts';
-import { valuesOf } from '../../../../extractors/assemble/typed-values.ts';
-import { lowConfidence } from '../../../../extractors/confidence/low-confidence.ts';
-import type { Span } from '../../../../extractors/text/span.ts';
-import { describeUnmatched, namesOf, unmatchedVoters } from '../../../../extractors/validation/unmatched-voters.ts';
-import type { Issue, IssueCode } from '../../../../schemas/codes.ts';
-import { type Confirmable, type Confirmer, confirmerOf, mainFields } from '../../../../schemas/confirmation.ts';
-import { kindOf } from '../../../../schemas/decision.ts';
-import type { Dispute } from '../../../../schemas/dispute.ts';
-import type { FactRole, FactValues, Suggestion } from '../../../../schemas/edits/correction.ts';
-import type { SecondaryRole } from '../../../../schemas/edits/fact-values.ts';
-import type { DoubtfulMatch, MaskSuggestion, PersonToProtect } from '../../../../schemas/edits/masks.ts';
-import type { Evidence } from '../../../../schemas/evidence.ts';
-import type { Attachment, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
+import { isSecondaryField, secondaryFacts } from '#extractors/assemble/secondary-facts.ts';
+import { valuesOf } from '#extractors/assemble/typed-values.ts';
+import { lowConfidence } from '#extractors/confidence/low-confidence.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { describeUnmatched, namesOf, unmatchedVoters } from '#extractors/validation/unmatched-voters.ts';
+import type { Issue, IssueCode } from '#schemas/codes.ts';
+import { type Confirmable, type Confirmer, confirmerOf, mainFields } from '#schemas/confirmation.ts';
+import { kindOf } from '#schemas/decision.ts';
+import type { Dispute } from '#schemas/dispute.ts';
+import type { FactRole, FactValues, Suggestion } from '#schemas/edits/correction.ts';
+import type { SecondaryRole } from '#schemas/edits/fact-values.ts';
+import type { DoubtfulMatch, MaskSuggestion, PersonToProtect } from '#schemas/edits/masks.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Attachment, Item, MinutesRecord, Vote } from '#schemas/record.ts';
 import { type Finding, findingsOf } from './risks.ts';
 import { sourceOf } from './source.ts';
 

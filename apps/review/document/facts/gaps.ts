@@ -1,11 +1,11 @@
 // Adds what may be missing to the list of facts: the tagger's suggestions, disputes, and the fields that should not be empty.
 
-import { hull } from '../../../../extractors/annotations/spans.ts';
-import { recordFacts } from '../../../../extractors/assemble/record-facts.ts';
-import type { Span } from '../../../../extractors/text/span.ts';
-import { type Dispute, undecidedDisputes } from '../../../../schemas/dispute.ts';
-import type { CorrectionState, Suggestion } from '../../../../schemas/edits/correction.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { recordFacts } from '#extractors/assemble/record-facts.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { type Dispute, undecidedDisputes } from '#schemas/dispute.ts';
+import type { CorrectionState, Suggestion } from '#schemas/edits/correction.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { overlaps } from '../pages/geometry.ts';
 import { type Fact, type FactKind, type Group, isPassage, isReadByModel, isUncertain, startOf } from './facts.ts';
 

@@ -1,9 +1,9 @@
 // Adds the masks of a document, the suggested ones, the doubtful matches and the words under a marker to its list of facts.
 
-import { markedPlaces } from '../../../../pipeline/public/markers.ts';
-import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
-import type { MaskSuggestion, PersonToProtect } from '../../../../schemas/edits/masks.ts';
-import type { Review } from '../../../../schemas/record.ts';
+import { markedPlaces } from '#pipeline/public/markers.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
+import type { MaskSuggestion, PersonToProtect } from '#schemas/edits/masks.ts';
+import type { Review } from '#schemas/record.ts';
 import { type Fact, startOf } from './facts.ts';
 
 /** They follow the items. A correction is one row, with all the places that it masks. */

@@ -1,8 +1,8 @@
 // Estimates the chance that a fact of the offline reader is false. Its confidence is mostly about where its quotation
 // starts and ends, so the other facts of the meeting say more.
-import { personFinder } from '../../../../extractors/parse/people/person-finder.ts';
-import type { Evidence } from '../../../../schemas/evidence.ts';
-import type { Decision, Item, MinutesRecord } from '../../../../schemas/record.ts';
+import { personFinder } from '#extractors/parse/people/person-finder.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { Decision, Item, MinutesRecord } from '#schemas/record.ts';
 
 /** Rough shares of false facts with each finding, in model-labelled archives. Only their order matters. */
 export const chances = { fragment: 0.6, besideVoted: 0.45, unsupported: 0.25, withoutVote: 0.2, none: 0 } as const;

@@ -1,7 +1,7 @@
 // Says which reader or person a fact comes from.
 
-import type { Confirmer } from '../../../../schemas/confirmation.ts';
-import type { Evidence } from '../../../../schemas/evidence.ts';
+import type { Confirmer } from '#schemas/confirmation.ts';
+import type { Evidence } from '#schemas/evidence.ts';
 
 interface Sourced {
   readonly kind: string;

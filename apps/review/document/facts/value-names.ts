@@ -1,8 +1,9 @@
 // Shows the values of a fact in the interface language.
-import type { FactValues } from '../../../../schemas/edits/correction.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { terms } from '../../ui/terms.ts';
+
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { terms } from '#apps/review/ui/terms.ts';
+import type { FactValues } from '#schemas/edits/correction.ts';
 import { factMessages } from '../messages/facts.ts';
 
 export type Field = keyof FactValues;

@@ -1,5 +1,5 @@
 // The names of commands, and the messages of the shortcut overview.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 import { factMessages } from './facts.ts';
 
 export const commandLabels = defineMessages({

@@ -1,5 +1,5 @@
 // The texts of disputes between the language model and the tagger.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const disputeMessages = defineMessages({
   en: {

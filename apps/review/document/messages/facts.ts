@@ -1,5 +1,5 @@
 // The names of facts, of their fields and of their sources.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const factMessages = defineMessages({
   en: {

@@ -1,5 +1,5 @@
 // What each issue means, in Danish. The English interface shows the message of the record.
-import type { IssueCode } from '../../../../schemas/codes.ts';
+import type { IssueCode } from '#schemas/codes.ts';
 
 export const issueAdvice: Readonly<Partial<Record<IssueCode, string>>> = {
   PAGE_FAILED: 'Mindst én side kunne ikke læses, så dens oplysninger mangler.',

@@ -1,7 +1,7 @@
 // A title for each issue code. A code without one is shown by the record's English message.
 
-import type { IssueCode } from '../../../../schemas/codes.ts';
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
+import type { IssueCode } from '#schemas/codes.ts';
 
 export const issueTitles = defineMessages<Partial<Record<IssueCode, string>>>({
   en: {

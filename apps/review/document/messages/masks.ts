@@ -1,6 +1,6 @@
 // Messages about doubtful matches, people to protect and the masks of the whole archive.
-import { counted } from '../../frame/counted.ts';
-import { defineMessages } from '../../frame/language.tsx';
+import { counted } from '#apps/review/frame/counted.ts';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const doubtMessages = defineMessages({
   en: {

@@ -1,5 +1,5 @@
 // The texts of the dialog that asks the language model.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const modelMessages = defineMessages({
   en: {

@@ -1,6 +1,6 @@
 // Messages of the toolbar, the pages and the side panel.
-import { counted } from '../../frame/counted.ts';
-import { defineMessages } from '../../frame/language.tsx';
+import { counted } from '#apps/review/frame/counted.ts';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const messages = defineMessages({
   en: {

@@ -1,6 +1,6 @@
 // Messages of the History and Details tabs, and of the grade.
-import { counted } from '../../frame/counted.ts';
-import { defineMessages } from '../../frame/language.tsx';
+import { counted } from '#apps/review/frame/counted.ts';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const historyMessages = defineMessages({
   en: {

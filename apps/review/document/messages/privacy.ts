@@ -1,5 +1,5 @@
 // Messages about unchecked pages, text that is new since a clearance, and the causes of closures.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const privacyMessages = defineMessages({
   en: {

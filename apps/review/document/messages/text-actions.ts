@@ -1,5 +1,5 @@
 // Messages of the actions on selected text.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const textActionMessages = defineMessages({
   en: {

@@ -1,10 +1,10 @@
 // Shows the pages around some highlighted places, for reading only.
 import './excerpt.css';
 import { type ReactNode, useEffect, useRef } from 'react';
-import { turnedBox } from '../../../../extractors/layout/geometry/rotation.ts';
-import type { Box } from '../../../../schemas/pages.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
-import { ErrorState } from '../../ui/states.tsx';
+import { ErrorState } from '#apps/review/ui/states.tsx';
+import { turnedBox } from '#extractors/layout/geometry/rotation.ts';
+import type { Box } from '#schemas/pages.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { PageCanvas } from './page-canvas.tsx';
 import { type ShownPage, shownSize, usePageView } from './page-view.ts';
 import { usePdf } from './pdf.ts';

@@ -1,8 +1,8 @@
 // Maps between text offsets and places on a page. Boxes are in points on the displayed page, as in evidence.
-import { enclosing } from '../../../../extractors/layout/model.ts';
-import type { Span } from '../../../../extractors/text/span.ts';
-import type { Box } from '../../../../schemas/pages.ts';
-import type { LayerWord } from '../../../../schemas/text-layer.ts';
+import { enclosing } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Box } from '#schemas/pages.ts';
+import type { LayerWord } from '#schemas/text-layer.ts';
 
 export type WordLines = readonly (readonly LayerWord[])[];
 

@@ -1,8 +1,8 @@
 // The form that corrects a line in the transcript.
 import { type ReactNode, useEffect, useRef } from 'react';
-import type { Span } from '../../../../extractors/text/span.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import type { Span } from '#extractors/text/span.ts';
 import { messages } from '../messages/page.ts';
 import { usePageWords } from '../queries.ts';
 import { useWorkspace } from '../workspace.ts';

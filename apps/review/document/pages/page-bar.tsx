@@ -1,9 +1,9 @@
 // The bar above the pages: page number, zoom, and finding text.
 import { type KeyboardEvent, type ReactNode, useMemo, useRef, useState } from 'react';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Badge } from '../../ui/badge.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Badge } from '#apps/review/ui/badge.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
 import { TranscribeOffer } from '../ask-model.tsx';
 import { CommandButton, CommandRow } from '../commands/command-button.tsx';
 import { messages } from '../messages/page.ts';

@@ -1,7 +1,7 @@
 // Draws one page of a PDF. After a zoom, the old image stays until the new one is complete.
 import type { PDFDocumentProxy } from 'pdfjs-dist';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
-import { useMessages } from '../../frame/language.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
 import { messages } from '../messages/page.ts';
 import type { PageView } from './page-view.ts';
 

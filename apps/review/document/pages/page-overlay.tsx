@@ -1,8 +1,8 @@
 // The layer over a page: highlights, the selection, and invisible words for screen readers. Its unit is the point.
 import { memo, type PointerEvent, type ReactNode, type RefObject, useMemo, useRef } from 'react';
-import type { Span } from '../../../../extractors/text/span.ts';
-import type { Box } from '../../../../schemas/pages.ts';
-import type { LayerWord } from '../../../../schemas/text-layer.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Box } from '#schemas/pages.ts';
+import type { LayerWord } from '#schemas/text-layer.ts';
 import { type Fact, isPassage, isUncertain } from '../facts/facts.ts';
 import { usePageWords } from '../queries.ts';
 import { useWorkspace } from '../workspace.ts';

@@ -1,10 +1,10 @@
 // The state of the page viewer: zoom, rotation, and the text of the pages.
 import type { UseQueryResult } from '@tanstack/react-query';
 import { type RefObject, useCallback, useMemo, useRef, useState } from 'react';
-import { quarterTurn, type Turn } from '../../../../extractors/layout/geometry/rotation.ts';
-import type { Extraction, MinutesRecord } from '../../../../schemas/record.ts';
-import type { IndexedPage, PageIndex } from '../../../../schemas/text-layer.ts';
-import { useCan } from '../../frame/session.ts';
+import { useCan } from '#apps/review/frame/session.ts';
+import { quarterTurn, type Turn } from '#extractors/layout/geometry/rotation.ts';
+import type { Extraction, MinutesRecord } from '#schemas/record.ts';
+import type { IndexedPage, PageIndex } from '#schemas/text-layer.ts';
 import { usePageIndex } from '../queries.ts';
 import { type IndexedText, indexedText } from './selection.ts';
 

@@ -1,8 +1,8 @@
 // The pages of a meeting, as one scrolling column.
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Link } from 'wouter';
-import { turnedBox } from '../../../../extractors/layout/geometry/rotation.ts';
-import { useMessages } from '../../frame/language.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { turnedBox } from '#extractors/layout/geometry/rotation.ts';
 import { adjacentMeeting } from '../commands/navigation.ts';
 import { messages } from '../messages/page.ts';
 import { useWorkspace } from '../workspace.ts';

@@ -2,8 +2,8 @@
 import type { getDocument, PDFDocumentProxy } from 'pdfjs-dist';
 import workerUrl from 'pdfjs-dist/legacy/build/pdf.worker.min.mjs?url';
 import { useEffect, useState } from 'react';
-import type { FileFacts } from '../../../../schemas/record.ts';
-import { request } from '../../frame/api.ts';
+import { request } from '#apps/review/frame/api.ts';
+import type { FileFacts } from '#schemas/record.ts';
 
 /** Up to this size, one request is faster than many ranges. */
 const maxWholeBytes = 8 * 2 ** 20;

@@ -1,8 +1,8 @@
 // Sizes the pages, renders only those near the viewport, and scrolls to what is selected.
 import { useVirtualizer, type VirtualItem } from '@tanstack/react-virtual';
 import { type RefObject, useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
-import { turnedBox } from '../../../../extractors/layout/geometry/rotation.ts';
-import type { Box } from '../../../../schemas/pages.ts';
+import { turnedBox } from '#extractors/layout/geometry/rotation.ts';
+import type { Box } from '#schemas/pages.ts';
 import { usePageWords } from '../queries.ts';
 import type { Workspace } from '../workspace.ts';
 import { lineBoxes } from './geometry.ts';

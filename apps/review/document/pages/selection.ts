@@ -1,9 +1,9 @@
 // Text selection in offsets of the canonical text. Unlike the browser's, it can span pages that are not rendered.
-import { fallbackLexicon, lexicons } from '../../../../extractors/languages/languages.ts';
-import type { Lexicon } from '../../../../extractors/languages/lexicon.ts';
-import { sentencesIn } from '../../../../extractors/text/sentences.ts';
-import type { Span } from '../../../../extractors/text/span.ts';
-import type { PageIndex } from '../../../../schemas/text-layer.ts';
+import { fallbackLexicon, lexicons } from '#extractors/languages/languages.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { PageIndex } from '#schemas/text-layer.ts';
 
 /** Covers both spans and the text between them. The head is the end that moves. */
 export interface Selection {

@@ -1,14 +1,14 @@
 // Supplied metadata, facts about the file, downloads, and the other meetings of a volume.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { MeetingDates } from '../../../../catalogue/browse/documents.ts';
-import { useCatalogue } from '../../frame/catalogue.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useLanguage, useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
-import { DocumentActions } from '../../manage/document-actions.tsx';
-import { useKind } from '../../manage/kind-switch.tsx';
-import { useTerm } from '../../ui/term.tsx';
+import { useCatalogue } from '#apps/review/frame/catalogue.ts';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useLanguage, useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
+import { DocumentActions } from '#apps/review/manage/document-actions.tsx';
+import { useKind } from '#apps/review/manage/kind-switch.tsx';
+import { useTerm } from '#apps/review/ui/term.tsx';
+import type { MeetingDates } from '#catalogue/browse/documents.ts';
 import { CommandRow } from '../commands/command-button.tsx';
 import { factMessages } from '../messages/facts.ts';
 import { messages } from '../messages/page.ts';

@@ -1,12 +1,12 @@
 // Explains the grade of a document, above the list of what to check.
 import type { ReactNode } from 'react';
-import { cappedExtraction, contradictoryVotes } from '../../../../schemas/contradictory-votes.ts';
-import { isPaperKind } from '../../../../schemas/papers.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { KindSwitch, useKind } from '../../manage/kind-switch.tsx';
-import { messages } from '../../manage/messages.ts';
-import { TermBadge } from '../../ui/term.tsx';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { KindSwitch, useKind } from '#apps/review/manage/kind-switch.tsx';
+import { messages } from '#apps/review/manage/messages.ts';
+import { TermBadge } from '#apps/review/ui/term.tsx';
+import { cappedExtraction, contradictoryVotes } from '#schemas/contradictory-votes.ts';
+import { isPaperKind } from '#schemas/papers.ts';
 import { gradeMessages } from '../messages/panels.ts';
 import { useWorkspace } from '../workspace.ts';
 

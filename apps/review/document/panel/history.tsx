@@ -1,14 +1,14 @@
 // The corrections of a document, newest first.
 
 import type { ReactNode } from 'react';
-import type { CorrectionEntry } from '../../../../schemas/edits/correction.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
-import { lookAlikeMessages } from '../../look-alikes/messages.ts';
-import { Badge } from '../../ui/badge.tsx';
-import { Button } from '../../ui/button.tsx';
-import { EmptyState } from '../../ui/states.tsx';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
+import { lookAlikeMessages } from '#apps/review/look-alikes/messages.ts';
+import { Badge } from '#apps/review/ui/badge.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { EmptyState } from '#apps/review/ui/states.tsx';
+import type { CorrectionEntry } from '#schemas/edits/correction.ts';
 import { useValueNames } from '../facts/value-names.ts';
 import { factMessages } from '../messages/facts.ts';
 import { issueTitles } from '../messages/issues.ts';

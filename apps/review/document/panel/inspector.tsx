@@ -1,9 +1,9 @@
 // The box below the facts: what is selected, where it comes from, and what can be done with it.
 
 import { type ReactNode, use } from 'react';
-import { useFormat } from '../../frame/format.ts';
-import { useLanguage, useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useLanguage, useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
 import { CommandButton, CommandRow } from '../commands/command-button.tsx';
 import { CommandContext } from '../commands/commands.ts';
 import { commandsIn } from '../commands/keys.ts';

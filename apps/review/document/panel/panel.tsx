@@ -1,16 +1,16 @@
 // The panel beside the pages: its tabs, notices about corrections, and the inspector.
 
 import type { KeyboardEvent, ReactNode } from 'react';
-import { ApiError, wasSaved } from '../../frame/api.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
-import { LookAlikeNotice } from '../../look-alikes/notice.tsx';
-import { SeriesOffer } from '../../organization/series-offer.tsx';
-import { MeetingPrompt } from '../../prompts/meeting-prompt.tsx';
-import { Badge } from '../../ui/badge.tsx';
-import { Button } from '../../ui/button.tsx';
-import { messages as shared } from '../../ui/messages.ts';
-import { EmptyState } from '../../ui/states.tsx';
+import { ApiError, wasSaved } from '#apps/review/frame/api.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
+import { LookAlikeNotice } from '#apps/review/look-alikes/notice.tsx';
+import { SeriesOffer } from '#apps/review/organization/series-offer.tsx';
+import { MeetingPrompt } from '#apps/review/prompts/meeting-prompt.tsx';
+import { Badge } from '#apps/review/ui/badge.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { messages as shared } from '#apps/review/ui/messages.ts';
+import { EmptyState } from '#apps/review/ui/states.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { isConflict } from '../editing/editor.ts';
 import { isReread } from '../editing/reread.ts';

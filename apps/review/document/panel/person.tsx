@@ -1,10 +1,10 @@
 // Shows what accepting the suggestion for a person will mask: the name, the address and the sensitive sentences.
 
 import type { ReactNode } from 'react';
-import { masksFor } from '../../../../extractors/privacy/masks/protection.ts';
-import type { PersonToProtect } from '../../../../schemas/edits/masks.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { masksFor } from '#extractors/privacy/masks/protection.ts';
+import type { PersonToProtect } from '#schemas/edits/masks.ts';
 import { personMessages } from '../messages/masks.ts';
 import { useWorkspace } from '../workspace.ts';
 

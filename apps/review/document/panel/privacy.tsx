@@ -2,15 +2,15 @@
 
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { isClosedDocument } from '../../../../extractors/privacy/closures/closed-text.ts';
-import { pagesOf, uncheckedPages } from '../../../../extractors/privacy/closures/unchecked.ts';
-import type { Span } from '../../../../extractors/text/span.ts';
-import { uncheckedText } from '../../../../pipeline/public/unchecked-text.ts';
-import type { Item } from '../../../../schemas/record.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { links } from '../../frame/links.ts';
-import { useCan } from '../../frame/session.ts';
-import { Button } from '../../ui/button.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { links } from '#apps/review/frame/links.ts';
+import { useCan } from '#apps/review/frame/session.ts';
+import { Button } from '#apps/review/ui/button.tsx';
+import { isClosedDocument } from '#extractors/privacy/closures/closed-text.ts';
+import { pagesOf, uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { uncheckedText } from '#pipeline/public/unchecked-text.ts';
+import type { Item } from '#schemas/record.ts';
 import { CommandButton } from '../commands/command-button.tsx';
 import { messages } from '../messages/page.ts';
 import { privacyMessages } from '../messages/privacy.ts';

@@ -1,7 +1,7 @@
 // The two readings of a disputed fact, each on the button that picks it.
 import type { ReactNode } from 'react';
-import type { Dispute, DisputedValues } from '../../../../schemas/dispute.ts';
-import { useMessages } from '../../frame/language.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import type { Dispute, DisputedValues } from '#schemas/dispute.ts';
 import { CommandButton } from '../commands/command-button.tsx';
 import { useValueNames } from '../facts/value-names.ts';
 import { disputeMessages } from '../messages/disputes.ts';

@@ -1,8 +1,8 @@
 // What can be done with selected text: the likeliest actions, and the others on request.
 import { type ReactNode, use, useState } from 'react';
-import type { Span } from '../../../../extractors/text/span.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import type { Span } from '#extractors/text/span.ts';
 import { CommandButton, CommandRow } from '../commands/command-button.tsx';
 import { CommandContext } from '../commands/commands.ts';
 import { type CommandName, commandsIn } from '../commands/keys.ts';

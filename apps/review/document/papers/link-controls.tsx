@@ -1,15 +1,15 @@
 // The controls with which a reviewer links and unlinks papers, and undoes that.
 import { type ReactNode, useState } from 'react';
-import type { ChoiceList, ListedLink } from '../../../../catalogue/browse/papers.ts';
-import { useCatalogue } from '../../frame/catalogue.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { useCan } from '../../frame/session.ts';
-import { Failure } from '../../manage/notices.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
-import { FilterField } from '../../ui/filter-field.tsx';
-import { QueryState } from '../../ui/states.tsx';
+import { useCatalogue } from '#apps/review/frame/catalogue.ts';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { useCan } from '#apps/review/frame/session.ts';
+import { Failure } from '#apps/review/manage/notices.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { Dialog } from '#apps/review/ui/dialog.tsx';
+import { FilterField } from '#apps/review/ui/filter-field.tsx';
+import { QueryState } from '#apps/review/ui/states.tsx';
+import type { ChoiceList, ListedLink } from '#catalogue/browse/papers.ts';
 import { useWorkspace } from '../workspace.ts';
 import { paperMessages } from './messages.ts';
 import type { PaperEditor } from './requests.ts';

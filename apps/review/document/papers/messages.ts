@@ -1,5 +1,5 @@
 // Messages about the papers of a meeting.
-import { defineMessages } from '../../frame/language.tsx';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const paperMessages = defineMessages({
   en: {

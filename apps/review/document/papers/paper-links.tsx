@@ -1,12 +1,12 @@
 // Leads from a meeting, an item or an attachment to its papers, and from a paper back.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { ListedLink } from '../../../../catalogue/browse/papers.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { links } from '../../frame/links.ts';
-import { useCan } from '../../frame/session.ts';
-import { useTerm } from '../../ui/term.tsx';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { links } from '#apps/review/frame/links.ts';
+import { useCan } from '#apps/review/frame/session.ts';
+import { useTerm } from '#apps/review/ui/term.tsx';
+import type { ListedLink } from '#catalogue/browse/papers.ts';
 import type { Fact } from '../facts/facts.ts';
 import { useWorkspace } from '../workspace.ts';
 import { LinkButton, UnlinkButton } from './link-controls.tsx';

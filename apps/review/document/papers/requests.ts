@@ -1,9 +1,9 @@
 // Reads and edits the links between the open document and its papers or meetings.
 import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/react-query';
-import type { PaperList } from '../../../../catalogue/browse/papers.ts';
-import type { PaperEditRequest, PaperState } from '../../../server/catalogue/paper-routes.ts';
-import { api } from '../../frame/api.ts';
-import { useCatalogue } from '../../frame/catalogue.ts';
+import { api } from '#apps/review/frame/api.ts';
+import { useCatalogue } from '#apps/review/frame/catalogue.ts';
+import type { PaperEditRequest, PaperState } from '#apps/server/catalogue/paper-routes.ts';
+import type { PaperList } from '#catalogue/browse/papers.ts';
 import { useWorkspace } from '../workspace.ts';
 
 /** Undefined until they are loaded. */

@@ -1,6 +1,6 @@
 // Messages about the versions of a meeting.
-import { counted } from '../../frame/counted.ts';
-import { defineMessages } from '../../frame/language.tsx';
+import { counted } from '#apps/review/frame/counted.ts';
+import { defineMessages } from '#apps/review/frame/language.tsx';
 
 export const versionMessages = defineMessages({
   en: {

@@ -2,16 +2,16 @@
 import { type UseMutationResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import type { MeetingVersions, VersionRequest } from '../../../../schemas/versions.ts';
-import { api } from '../../frame/api.ts';
-import { catalogueQuery } from '../../frame/catalogue.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { links } from '../../frame/links.ts';
-import { useCan } from '../../frame/session.ts';
-import { Failure } from '../../manage/notices.tsx';
-import { Badge } from '../../ui/badge.tsx';
-import { Button } from '../../ui/button.tsx';
+import { api } from '#apps/review/frame/api.ts';
+import { catalogueQuery } from '#apps/review/frame/catalogue.ts';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { links } from '#apps/review/frame/links.ts';
+import { useCan } from '#apps/review/frame/session.ts';
+import { Failure } from '#apps/review/manage/notices.tsx';
+import { Badge } from '#apps/review/ui/badge.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import type { MeetingVersions, VersionRequest } from '#schemas/versions.ts';
 import { useWorkspace } from '../workspace.ts';
 import { versionMessages } from './messages.ts';
 

@@ -2,12 +2,12 @@
 
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
-import { answerNotes, cellText, gapNotes, withheldNote } from '../../../../exports/answer-notes.ts';
-import type { CitedAnswer, QueryCitation, QuoteCitation } from '../../../../schemas/assist/answer.ts';
-import { bodyText } from '../../../../schemas/organization.ts';
-import { useFormat } from '../../frame/format.ts';
-import { useLanguage, useMessages } from '../../frame/language.tsx';
-import { links, withQuery } from '../../frame/links.ts';
+import { useFormat } from '#apps/review/frame/format.ts';
+import { useLanguage, useMessages } from '#apps/review/frame/language.tsx';
+import { links, withQuery } from '#apps/review/frame/links.ts';
+import { answerNotes, cellText, gapNotes, withheldNote } from '#exports/answer-notes.ts';
+import type { CitedAnswer, QueryCitation, QuoteCitation } from '#schemas/assist/answer.ts';
+import { bodyText } from '#schemas/organization.ts';
 import { messages } from './messages.ts';
 
 export function Answer({ answer }: { readonly answer: CitedAnswer }): ReactNode {

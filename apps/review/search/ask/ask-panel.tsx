@@ -2,10 +2,10 @@
 import './ask.css';
 import { Fragment, type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import { RequestFailure } from '../../archive/model/failure.tsx';
-import { useModelSetup } from '../../archive/model/notice.tsx';
-import { useMessages } from '../../frame/language.tsx';
-import { Button } from '../../ui/button.tsx';
+import { RequestFailure } from '#apps/review/archive/model/failure.tsx';
+import { useModelSetup } from '#apps/review/archive/model/notice.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
 import { Answer, Usage } from './answer.tsx';
 import { messages } from './messages.ts';
 import { useThread } from './thread.ts';

@@ -1,10 +1,10 @@
 // The questions and answers under one search. The tab keeps them, so that the reader can open a citation or reload.
 
 import { skipToken, useQuery } from '@tanstack/react-query';
-import type { AnswerProgress, CitedAnswer } from '../../../../schemas/assist/answer.ts';
-import { ApiError, request } from '../../frame/api.ts';
-import { useOrganization } from '../../frame/organization.ts';
-import { queryClient } from '../../frame/query-client.ts';
+import { ApiError, request } from '#apps/review/frame/api.ts';
+import { useOrganization } from '#apps/review/frame/organization.ts';
+import { queryClient } from '#apps/review/frame/query-client.ts';
+import type { AnswerProgress, CitedAnswer } from '#schemas/assist/answer.ts';
 
 export interface Thread {
   readonly turns: readonly { readonly question: string; readonly answer: CitedAnswer }[];

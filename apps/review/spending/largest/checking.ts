@@ -2,16 +2,16 @@
 
 import { type UseQueryResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { LargestSums, SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
-import type { RecurringSums } from '../../../../catalogue/browse/recurring-sums.ts';
-import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
-import type { Batch, LookAlike } from '../../../../schemas/edits/look-alikes.ts';
-import { api } from '../../frame/api.ts';
-import { useCatalogue } from '../../frame/catalogue.ts';
-import { useFilters } from '../../frame/filters.ts';
-import { withQuery } from '../../frame/links.ts';
-import { useOrganization } from '../../frame/organization.ts';
-import { type BatchState, correcting, newBatchId, useBatch } from '../../look-alikes/batch.ts';
+import { api } from '#apps/review/frame/api.ts';
+import { useCatalogue } from '#apps/review/frame/catalogue.ts';
+import { useFilters } from '#apps/review/frame/filters.ts';
+import { withQuery } from '#apps/review/frame/links.ts';
+import { useOrganization } from '#apps/review/frame/organization.ts';
+import { type BatchState, correcting, newBatchId, useBatch } from '#apps/review/look-alikes/batch.ts';
+import type { LargestSums, SumToCheck } from '#catalogue/browse/largest-sums.ts';
+import type { RecurringSums } from '#catalogue/browse/recurring-sums.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
+import type { Batch, LookAlike } from '#schemas/edits/look-alikes.ts';
 import { saveSum, saveValue, undoSum } from '../save-verdict.ts';
 
 export const actionKeys = { count: 'Y', leaveOut: 'X', skip: 'N', undo: 'U', showRecurring: 'A' } as const;

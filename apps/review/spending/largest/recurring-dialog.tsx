@@ -1,11 +1,11 @@
 // Lists the sums that stand among the same words, and counts or leaves out the ticked ones together.
 import { type ReactNode, useState } from 'react';
-import type { LookAlike } from '../../../../schemas/edits/look-alikes.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { lookAlikeMessages } from '../../look-alikes/messages.ts';
-import { AnswerList, PlaceGroup, PlaceLink, useTicks } from '../../look-alikes/place-list.tsx';
-import { Button } from '../../ui/button.tsx';
-import { Dialog } from '../../ui/dialog.tsx';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { lookAlikeMessages } from '#apps/review/look-alikes/messages.ts';
+import { AnswerList, PlaceGroup, PlaceLink, useTicks } from '#apps/review/look-alikes/place-list.tsx';
+import { Button } from '#apps/review/ui/button.tsx';
+import { Dialog } from '#apps/review/ui/dialog.tsx';
+import type { LookAlike } from '#schemas/edits/look-alikes.ts';
 import { largestMessages } from './messages.ts';
 
 interface RecurringProps {

@@ -1,12 +1,12 @@
 // Shows the page of a sum with the sum highlighted, and the pages beside it, on which its decision may stand.
 import type { ReactNode } from 'react';
-import type { SumToCheck } from '../../../../catalogue/browse/largest-sums.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
-import { Excerpt } from '../../document/pages/excerpt.tsx';
-import { lineBoxes } from '../../document/pages/geometry.ts';
-import { useDocument, usePageWords } from '../../document/queries.ts';
-import { useMessages } from '../../frame/language.tsx';
-import { QueryState } from '../../ui/states.tsx';
+import { Excerpt } from '#apps/review/document/pages/excerpt.tsx';
+import { lineBoxes } from '#apps/review/document/pages/geometry.ts';
+import { useDocument, usePageWords } from '#apps/review/document/queries.ts';
+import { useMessages } from '#apps/review/frame/language.tsx';
+import { QueryState } from '#apps/review/ui/states.tsx';
+import type { SumToCheck } from '#catalogue/browse/largest-sums.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import { largestMessages } from './messages.ts';
 
 export function SumOnPage({ sum }: { readonly sum: SumToCheck }): ReactNode {

@@ -1,9 +1,9 @@
 // Builds a heading from its title and the number that is printed before or above it.
-import type { HeadingAnnotation } from '../../../annotations/annotation.ts';
-import { indexAfter } from '../../../annotations/spans.ts';
-import { numberMark } from '../../../layout/number-marks.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import type { Span } from '../../../text/span.ts';
+import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
+import { indexAfter } from '#extractors/annotations/spans.ts';
+import { numberMark } from '#extractors/layout/number-marks.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type DescribedUnit, describedUnits } from './unit-features.ts';
 
 /** Characters that the keyword and number before a title may take. */

@@ -1,10 +1,11 @@
 // Finds the names and phrases of a profile's lists in the text.
-import type { Profile } from '../../../../schemas/learning/profile.ts';
-import type { MeetingField } from '../../../annotations/annotation.ts';
-import { findQuote, textKey, tokensOf } from '../../../annotations/quotes.ts';
-import { byStart, disjoint, spansIn } from '../../../annotations/spans.ts';
-import type { Layout } from '../../../layout/model.ts';
-import type { Span } from '../../../text/span.ts';
+
+import type { MeetingField } from '#extractors/annotations/annotation.ts';
+import { findQuote, textKey, tokensOf } from '#extractors/annotations/quotes.ts';
+import { byStart, disjoint, spansIn } from '#extractors/annotations/spans.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 
 type KnownNames = Pick<Profile, 'organizations' | 'bodies' | 'locations'>;
 

@@ -1,9 +1,9 @@
 // Describes each unit by its words, and finds the label that it stands under.
-import { tokensOf } from '../../../annotations/quotes.ts';
-import { spansIn } from '../../../annotations/spans.ts';
-import type { Layout } from '../../../layout/model.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import type { Span } from '../../../text/span.ts';
+import { tokensOf } from '#extractors/annotations/quotes.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Unit, unitsOf } from './units.ts';
 
 export interface DescribedUnit extends Unit {

@@ -3,12 +3,12 @@
 //   4. Budget: The plan was presented. It was approved.
 //   ^  ^ unit  ^ unit                  ^ unit
 //   marker
-import { spansIn } from '../../../annotations/spans.ts';
-import { type Block, type Line, type PlacedWord, right } from '../../../layout/model.ts';
-import { numberMark } from '../../../layout/number-marks.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import type { Span } from '../../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { type Block, type Line, type PlacedWord, right } from '#extractors/layout/model.ts';
+import { numberMark } from '#extractors/layout/number-marks.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 type Boundary = 'block' | 'cell' | 'line' | 'sentence' | 'colon' | 'style' | 'dash';
 

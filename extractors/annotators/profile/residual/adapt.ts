@@ -1,10 +1,10 @@
 // Adds a profile's weights to the network's scores, and decodes the candidates again.
 
-import type { LinearModel, Profile } from '../../../../schemas/learning/profile.ts';
-import type { Annotated } from '../../../assemble/draft.ts';
-import { type Candidate, candidatesIn, type ScoredWindow } from '../../../tagger/decode/candidates.ts';
-import { scoresPerToken } from '../../../tagger/labels.ts';
-import { verdictsOf } from '../../../tagger/verdicts.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { type Candidate, candidatesIn, type ScoredWindow } from '#extractors/tagger/decode/candidates.ts';
+import { scoresPerToken } from '#extractors/tagger/labels.ts';
+import { verdictsOf } from '#extractors/tagger/verdicts.ts';
+import type { LinearModel, Profile } from '#schemas/learning/profile.ts';
 import { residualOf } from './design.ts';
 import { designOf, type FeatureIds, namesIn } from './features.ts';
 import { networkScore, type Target, targetsOf } from './targets.ts';

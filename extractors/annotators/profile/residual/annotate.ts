@@ -1,10 +1,10 @@
 // Decodes the candidates that a profile has adapted into annotations of its own.
 
-import type { Profile } from '../../../../schemas/learning/profile.ts';
-import type { Annotation, AnnotationOf, Role } from '../../../annotations/annotation.ts';
-import type { Annotated } from '../../../assemble/draft.ts';
-import { resolve } from '../../../resolve/resolve.ts';
-import type { Candidate } from '../../../tagger/decode/candidates.ts';
+import type { Annotation, AnnotationOf, Role } from '#extractors/annotations/annotation.ts';
+import type { Annotated } from '#extractors/assemble/draft.ts';
+import { resolve } from '#extractors/resolve/resolve.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import { targetsOf, waivedIn } from './targets.ts';
 
 /** All annotations of a role; undefined if the profile does not adapt it. */

@@ -1,12 +1,13 @@
 // Names the features of a window for a profile. None depends on the rules, or on the network's inner layers.
-import type { Profile } from '../../../../schemas/learning/profile.ts';
-import { overlapIndex } from '../../../annotations/spans.ts';
-import type { Layout } from '../../../layout/model.ts';
-import { bestValue, candidatesIn, type ScoredWindow } from '../../../tagger/decode/candidates.ts';
-import type { BagName } from '../../../tagger/features/bags.ts';
-import { attributeNames, attributes } from '../../../tagger/labels.ts';
-import { tokenRange, type Window } from '../../../tagger/windows.ts';
-import type { Span } from '../../../text/span.ts';
+
+import { overlapIndex } from '#extractors/annotations/spans.ts';
+import type { Layout } from '#extractors/layout/model.ts';
+import { bestValue, candidatesIn, type ScoredWindow } from '#extractors/tagger/decode/candidates.ts';
+import type { BagName } from '#extractors/tagger/features/bags.ts';
+import { attributeNames, attributes } from '#extractors/tagger/labels.ts';
+import { tokenRange, type Window } from '#extractors/tagger/windows.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import { occurrences, printedNames } from '../features/listed.ts';
 import type { Design, SparseRow } from './design.ts';
 

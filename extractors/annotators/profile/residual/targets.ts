@@ -1,7 +1,7 @@
 // Lists the scores of the tagger that a profile adapts, each with the name of its model.
-import { learnedIn, type Profile, type ProfileGroup } from '../../../../schemas/learning/profile.ts';
-import { meetingFields, voteParts } from '../../../annotations/annotation.ts';
-import { withAliases } from '../../../resolve/waivers.ts';
+
+import { meetingFields, voteParts } from '#extractors/annotations/annotation.ts';
+import { withAliases } from '#extractors/resolve/waivers.ts';
 import {
   type Attribute,
   attributeNames,
@@ -10,7 +10,8 @@ import {
   type Role,
   roles,
   scoresPerRole,
-} from '../../../tagger/labels.ts';
+} from '#extractors/tagger/labels.ts';
+import { learnedIn, type Profile, type ProfileGroup } from '#schemas/learning/profile.ts';
 import type { Outputs } from './design.ts';
 
 /** The spans of a role, or one attribute of them. */

@@ -5,8 +5,9 @@
 //
 // Only the canonical text is used. A scan therefore matches its digital twin, and a stored document can be matched
 // without its pages. Profiles contain these hashes, so changing them needs a new profile format.
-import { templateLimits } from '../../../../schemas/learning/template.ts';
-import type { Layout } from '../../../layout/model.ts';
+
+import type { Layout } from '#extractors/layout/model.ts';
+import { templateLimits } from '#schemas/learning/template.ts';
 
 /** Both sets are sorted. */
 export interface Fingerprint {

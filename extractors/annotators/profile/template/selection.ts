@@ -1,6 +1,7 @@
 // Selects the profile whose template is most similar to a document.
-import type { Profile } from '../../../../schemas/learning/profile.ts';
-import type { Layout } from '../../../layout/model.ts';
+
+import type { Layout } from '#extractors/layout/model.ts';
+import type { Profile } from '#schemas/learning/profile.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { templateSimilarity } from './template.ts';
 

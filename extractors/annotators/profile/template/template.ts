@@ -1,5 +1,5 @@
 // Builds the `template` of a profile from the fingerprints of its examples, and compares documents with it.
-import { hashDigits, type Template, templateLimits } from '../../../../schemas/learning/template.ts';
+import { hashDigits, type Template, templateLimits } from '#schemas/learning/template.ts';
 import { type Fingerprint, fingerprintSimilarity } from './fingerprint.ts';
 
 /** Above what real minutes of different organisations reach; see bench/templates.ts. */

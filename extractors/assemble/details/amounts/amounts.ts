@@ -1,11 +1,12 @@
 // Gives the sums of an item to its decisions: each has those that it prints, and those around it that it may spend.
-import { isConfirmed, withConfirmed } from '../../../../schemas/confirmation.ts';
-import { isDoubtful, modelAmountRule } from '../../../../schemas/decision.ts';
-import type { Amount } from '../../../../schemas/record.ts';
-import { textKey } from '../../../annotations/quotes.ts';
-import { byStart, hull, itemSpan, sharedLength, united } from '../../../annotations/spans.ts';
-import { moneyIn } from '../../../parse/amounts/amounts.ts';
-import { sliceOf } from '../../../text/span.ts';
+
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { byStart, hull, itemSpan, sharedLength, united } from '#extractors/annotations/spans.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import { isConfirmed, withConfirmed } from '#schemas/confirmation.ts';
+import { isDoubtful, modelAmountRule } from '#schemas/decision.ts';
+import type { Amount } from '#schemas/record.ts';
 import { localCurrency, onlyCurrency } from '../currency.ts';
 import { payeeOf, withRankedPayees } from '../payees/payees.ts';
 import { periodOf } from '../payees/periods.ts';

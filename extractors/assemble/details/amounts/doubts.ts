@@ -1,11 +1,11 @@
 // Steps that make a counted sum unknown, because its words or its place in the decision speak against it.
-import { factSpan, sharedLength } from '../../../annotations/spans.ts';
-import { regionMatchers } from '../../../languages/matchers/regions.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { fold } from '../../../text/folding.ts';
-import { creditSuffix } from '../../../text/international.ts';
-import { firstPhrase, hasPhrase, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { factSpan, sharedLength } from '#extractors/annotations/spans.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { creditSuffix } from '#extractors/text/international.ts';
+import { firstPhrase, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { agreesInPart, leavesOutPoints } from '../points.ts';
 import { adoptedSubstitute } from '../substitutes.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';

@@ -1,8 +1,9 @@
 // Weighs the readers' opinions on a sum. It counts if they agree that it is spent, and is unknown unless something else explains it.
-import { sureKind } from '../../../../schemas/decision.ts';
-import { hull, sharedLength } from '../../../annotations/spans.ts';
-import { startsWithPhrase } from '../../../text/phrases/matcher.ts';
-import { sliceOf } from '../../../text/span.ts';
+
+import { hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import { sureKind } from '#schemas/decision.ts';
 import { wordsIn } from '../place.ts';
 import { detailWords, hasCue } from '../words.ts';
 import { isListed } from './lists.ts';

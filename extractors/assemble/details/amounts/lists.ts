@@ -4,8 +4,8 @@
 //   Mowing £40.00
 //   Receipts:
 //   Allotments £60.00
-import { spansIn } from '../../../annotations/spans.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type ItemScope, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
 import { cuesIn, detailWords } from '../words.ts';
 import { wordingIn } from './wording.ts';

@@ -4,7 +4,7 @@
 //   Ek Play        £18,640      counts
 //   Lund Leisure   £21,115
 //   Resolved to accept the tender of Ek Play.
-import { sliceOf } from '../../../text/span.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { isListed, tablesAmong } from './lists.ts';
 import { namesPayments, ownSpans, type Reading, statesOtherSum } from './owners.ts';
 import { counted, isPossible, notSpent, type Sum, unknown } from './states.ts';

@@ -1,13 +1,14 @@
 // Finds the decision that a sum belongs to, if the sum is printed outside the text of all decisions.
-import type { DecisionPart } from '../../../../schemas/record.ts';
-import type { DecisionAnnotation } from '../../../annotations/annotation.ts';
-import { hull, sharedLength } from '../../../annotations/spans.ts';
-import { asksToReconsider, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { wordCount } from '../../../text/characters.ts';
-import { memoised } from '../../../text/memoised.ts';
-import { firstPhrase } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+
+import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { asksToReconsider, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { firstPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { DecisionPart } from '#schemas/record.ts';
 import { type Place, paragraphsOf, passagesOf } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import type { PrintedSum } from './sums.ts';

@@ -4,8 +4,8 @@
 //   Mowing                 £40.00   counts     Allotments   £60.00   does not
 //   Transfer to reserves  £500.00   does not
 //   Resolved to make the payments.
-import { hull } from '../../../annotations/spans.ts';
-import { resultMatchers } from '../../../parse/decisions/rulings.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
 import { wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { tablesAmong } from './lists.ts';

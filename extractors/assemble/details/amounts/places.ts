@@ -1,8 +1,9 @@
 // Relates an amount to the text of its decision. The migration of older records uses this module too.
-import { isConfirmed } from '../../../../schemas/confirmation.ts';
-import type { Amount, Decision } from '../../../../schemas/record.ts';
-import { sharedLength } from '../../../annotations/spans.ts';
-import type { Span } from '../../../text/span.ts';
+
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
+import type { Amount, Decision } from '#schemas/record.ts';
 
 export const isAt = ({ evidence = [] }: Amount, spans: readonly Span[]): boolean => sharedLength(evidence, spans) > 0;
 

@@ -3,11 +3,12 @@
 //   A quote of £600 had come for the trees.         The quotes were £800 from Ek and £950 from Lund.
 //   Resolved that the quote be accepted.            Resolved to order the repair from Ek.
 //   counts                                          only Ek's counts
-import type { PhraseMatcher } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
-import { overlap, type Words } from '../../same/claim.ts';
-import { maxWithTax } from '../../same/in-decision.ts';
-import { contentOf, tokensOf, wordsAmong } from '../../same/words.ts';
+
+import { overlap, type Words } from '#extractors/assemble/same/claim.ts';
+import { maxWithTax } from '#extractors/assemble/same/in-decision.ts';
+import { contentOf, tokensOf, wordsAmong } from '#extractors/assemble/same/words.ts';
+import type { PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { payeeWords } from '../payees/words.ts';
 import { detailWords, hasCue } from '../words.ts';
 import { ownSpans, type Reading } from './owners.ts';

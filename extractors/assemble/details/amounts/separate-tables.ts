@@ -5,11 +5,11 @@
 //   7.2 Resolved to make the payments. Appendix: Schedule of payments
 //
 // The public view leaves out each sum that is printed in closed text, whichever decision it belongs to.
-import type { DetailCandidate } from '../../../annotations/details.ts';
-import { hull, itemSpan, overlap, withinLine } from '../../../annotations/spans.ts';
-import type { ItemSegment, Segmented } from '../../../outline/model.ts';
-import { runsOf } from '../../../text/runs.ts';
-import type { Span } from '../../../text/span.ts';
+import type { DetailCandidate } from '#extractors/annotations/details.ts';
+import { hull, itemSpan, overlap, withinLine } from '#extractors/annotations/spans.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { isCarried } from '../place.ts';
 import { isBareTable, namesPayments, type Reading, speaksOfPaying } from './owners.ts';
 import { type PrintedSum, sumsIn } from './sums.ts';

@@ -1,7 +1,8 @@
 // The states of a sum, the changes that a step can make to them, and what each state becomes in a record.
-import { sureKind } from '../../../../schemas/decision.ts';
-import type { Amount, AmountKind } from '../../../../schemas/record.ts';
-import type { Span } from '../../../text/span.ts';
+
+import type { Span } from '#extractors/text/span.ts';
+import { sureKind } from '#schemas/decision.ts';
+import type { Amount, AmountKind } from '#schemas/record.ts';
 import type { PrintedSum } from './sums.ts';
 
 export interface Sum extends PrintedSum {

@@ -1,11 +1,12 @@
 // Finds the sums of money in an item, with their rows and with what the tagger takes them for.
-import { type Amount, type AmountKind, amountKind } from '../../../../schemas/decision.ts';
-import type { DetailCandidate } from '../../../annotations/details.ts';
-import { byStart, overlap, spansIn } from '../../../annotations/spans.ts';
-import { type Money, moneyIn } from '../../../parse/amounts/amounts.ts';
-import { parseSum, printedNumbers } from '../../../parse/amounts/printed-numbers.ts';
-import { schoolDistrict } from '../../../text/international.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+
+import type { DetailCandidate } from '#extractors/annotations/details.ts';
+import { byStart, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { type Money, moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { parseSum, printedNumbers } from '#extractors/parse/amounts/printed-numbers.ts';
+import { schoolDistrict } from '#extractors/text/international.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { type Amount, type AmountKind, amountKind } from '#schemas/decision.ts';
 import type { ItemScope } from '../place.ts';
 import { type Listed, linesOf, rowsAmong } from './lists.ts';
 import { type Worded, withWording } from './wording.ts';

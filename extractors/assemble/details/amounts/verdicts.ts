@@ -1,13 +1,13 @@
 // Applies what a person has said about single sums. Nothing else in the record changes with them.
 
-import { isConfirmed, withConfirmed } from '../../../../schemas/confirmation.ts';
-import type { Amount, AmountKind, Decision, Item } from '../../../../schemas/record.ts';
-import { firstOffset, lastHeadingAt, sharedLength, withinLine } from '../../../annotations/spans.ts';
-import { evidenceOf } from '../../../layout/evidence.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { figuresIn, type Money, moneyIn } from '../../../parse/amounts/amounts.ts';
-import { assumedCurrency } from '../../../parse/amounts/shared-signs.ts';
-import { overlaps, placedIn, type Span } from '../../../text/span.ts';
+import { firstOffset, lastHeadingAt, sharedLength, withinLine } from '#extractors/annotations/spans.ts';
+import { evidenceOf } from '#extractors/layout/evidence.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { figuresIn, type Money, moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { assumedCurrency } from '#extractors/parse/amounts/shared-signs.ts';
+import { overlaps, placedIn, type Span } from '#extractors/text/span.ts';
+import { isConfirmed, withConfirmed } from '#schemas/confirmation.ts';
+import type { Amount, AmountKind, Decision, Item } from '#schemas/record.ts';
 import { localCurrency, onlyCurrency } from '../currency.ts';
 import { isAt, wordingOf } from './places.ts';
 

@@ -2,14 +2,14 @@
 //
 //   Resolved to pay the clerk £300 and transfer £900 to reserves.
 //   └─ spending ─────────────────┘ └─ other ───────────────────┘
-import { overlap, spansIn, withinLine } from '../../../annotations/spans.ts';
-import { perLexicon } from '../../../languages/lexicon.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { resultMatchers } from '../../../parse/decisions/rulings.ts';
-import { wordCount } from '../../../text/characters.ts';
-import { listMatcher, phraseMatcher } from '../../../text/phrases/matcher.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import type { Span } from '../../../text/span.ts';
+import { overlap, spansIn, withinLine } from '#extractors/annotations/spans.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Cue, cuesIn } from '../words.ts';
 
 /** `doubtful`: the sum is a rate, or is refused, cut, ended or applied for. `mixed`: some words speak for spending, and some against. */

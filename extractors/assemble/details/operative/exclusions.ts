@@ -1,11 +1,11 @@
 // Detects the words that are never what was decided.
-import { byStart, factSpan, hull, sharedLength } from '../../../annotations/spans.ts';
-import { listParts } from '../../../languages/names/names.ts';
-import { moneyIn } from '../../../parse/amounts/amounts.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { namesSponsor } from '../../../parse/items/sponsors.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { overlaps, type Span, sliceOf } from '../../../text/span.ts';
+import { byStart, factSpan, hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { listParts } from '#extractors/languages/names/names.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { namesSponsor } from '#extractors/parse/items/sponsors.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { isCarried, type Place, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 

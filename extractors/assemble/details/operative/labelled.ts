@@ -1,9 +1,10 @@
 // The preferences that take a labelled recommendation or proposal as the operative text.
-import type { DecisionPart } from '../../../../schemas/record.ts';
-import { factSpan, hull, sharedLength } from '../../../annotations/spans.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+
+import { factSpan, hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { DecisionPart } from '#schemas/record.ts';
 import { isCarried, paragraphsOf, sentencesOf, surroundings, wordsIn } from '../place.ts';
 import { namedPoints, pointsOf } from '../points.ts';
 import { referenceIn } from '../reference.ts';

@@ -1,9 +1,10 @@
 // The preferences that take the words of a motion, or those that a source has marked, as the operative text.
-import type { DecisionPart } from '../../../../schemas/record.ts';
-import { byStart, firstOffset, hull, sharedLength } from '../../../annotations/spans.ts';
-import { actOf } from '../../../parse/decisions/refusal.ts';
-import { resultMatchers } from '../../../parse/decisions/rulings.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+
+import { byStart, firstOffset, hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { actOf } from '#extractors/parse/decisions/refusal.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { DecisionPart } from '#schemas/record.ts';
 import { namesIn } from '../names.ts';
 import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from '../place.ts';
 import { splitIntoPoints } from '../points.ts';

@@ -3,20 +3,20 @@
 //   Street names 2031               31/0412                                C. Renewal of the lease of the pier.
 //   This draft was approved.        Rear extension at 4 Mill Lane.         Ek moved to approve item C.
 //                                   No objection
-import { factSpan, hull, itemSpan, sharedLength, spansIn } from '../../../annotations/spans.ts';
-import { signalOf } from '../../../languages/closures/signals.ts';
-import { listParts } from '../../../languages/names/names.ts';
-import { isWorded } from '../../../outline/headings/heading.ts';
-import { isOnAnother } from '../../../parse/decisions/main-motions.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { refusedWords } from '../../../parse/decisions/refusal.ts';
-import { resultMatchers } from '../../../parse/decisions/rulings.ts';
-import { namesSponsor } from '../../../parse/items/sponsors.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { wordCount } from '../../../text/characters.ts';
-import { memoised } from '../../../text/memoised.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { factSpan, hull, itemSpan, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import { signalOf } from '#extractors/languages/closures/signals.ts';
+import { listParts } from '#extractors/languages/names/names.ts';
+import { isWorded } from '#extractors/outline/headings/heading.ts';
+import { isOnAnother } from '#extractors/parse/decisions/main-motions.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { refusedWords } from '#extractors/parse/decisions/refusal.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { namesSponsor } from '#extractors/parse/items/sponsors.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Place, paragraphsOf, sentencesOf, surroundings, wordsIn } from '../place.ts';
 import { referenceIn, statesSubstance } from '../reference.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';

@@ -2,10 +2,11 @@
 //
 //   Recommendation: That the hall be sold.      Cllr Ek moved that the hall be sold.
 //   Decision: Approved as recommended.          The motion was carried.
-import type { DecisionPart } from '../../../../schemas/record.ts';
-import { textKey } from '../../../annotations/quotes.ts';
-import { hull, sharedLength } from '../../../annotations/spans.ts';
-import type { Span } from '../../../text/span.ts';
+
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { hull, sharedLength } from '#extractors/annotations/spans.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { DecisionPart } from '#schemas/record.ts';
 import type { Place } from '../place.ts';
 import { isNoMatter, isOfLostMotion } from './exclusions.ts';
 import {

@@ -1,13 +1,14 @@
 // Collects what the preferences for the operative text need to know about a decision.
-import type { DecisionPart, Outcome } from '../../../../schemas/record.ts';
-import { type FactAnnotation, originalOf } from '../../../annotations/annotation.ts';
-import { factSpan, hull, itemSpan, sharedLength } from '../../../annotations/spans.ts';
-import type { SectionSegment } from '../../../outline/model.ts';
-import { rankOfMotion } from '../../../parse/decisions/main-motions.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { isResultLine } from '../../../parse/decisions/result-lines.ts';
-import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+
+import { type FactAnnotation, originalOf } from '#extractors/annotations/annotation.ts';
+import { factSpan, hull, itemSpan, sharedLength } from '#extractors/annotations/spans.ts';
+import type { SectionSegment } from '#extractors/outline/model.ts';
+import { rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { isResultLine } from '#extractors/parse/decisions/result-lines.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { DecisionPart, Outcome } from '#schemas/record.ts';
 import { cite, isCarried, type Place, sentencesOf, wordsIn } from '../place.ts';
 import { type Reference, referenceIn } from '../reference.ts';
 import { adoptedSubstitute } from '../substitutes.ts';

@@ -1,9 +1,9 @@
 // Finds the labelled section, or the entry of the item's history, to which a decision refers.
-import { textKey } from '../../../annotations/quotes.ts';
-import { firstOffset, hull, sharedLength } from '../../../annotations/spans.ts';
-import type { SectionSegment } from '../../../outline/model.ts';
-import { namesSponsor } from '../../../parse/items/sponsors.ts';
-import type { Span } from '../../../text/span.ts';
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { firstOffset, hull, sharedLength } from '#extractors/annotations/spans.ts';
+import type { SectionSegment } from '#extractors/outline/model.ts';
+import { namesSponsor } from '#extractors/parse/items/sponsors.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Place, paragraphsOf, surroundings, wordsIn } from '../place.ts';
 import type { Reference } from '../reference.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';

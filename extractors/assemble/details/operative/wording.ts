@@ -3,10 +3,10 @@
 //   The council is asked:
 //   TO OPEN the pool on Tuesdays.            <- its wording
 //   The mayor recalled the trial in May.
-import { hull } from '../../../annotations/spans.ts';
-import { labelRole } from '../../../outline/sections/labels.ts';
-import type { Scope } from '../../../parse/context.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { paragraphsOf, wordsIn } from '../place.ts';
 import { putsMotion } from '../reference.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';

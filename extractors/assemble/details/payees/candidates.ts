@@ -3,11 +3,11 @@
 //   1042   Holm Paving Repairs, Mill Street   £900.00
 //          ^^^^^^^^^^^^^^^^^^^  ^^^^^^^^^^^
 //          ^^^^^^^^^^^
-import { overlap, spansIn, withinLine } from '../../../annotations/spans.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { memoised } from '../../../text/memoised.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { overlap, spansIn, withinLine } from '#extractors/annotations/spans.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type ItemScope, paragraphsOf } from '../place.ts';
 import { cuesIn } from '../words.ts';
 import { isRefused, mayBePayee, mentionsIn } from './mentions.ts';

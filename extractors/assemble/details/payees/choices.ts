@@ -1,6 +1,6 @@
 // Lists the choices for the payee of a sum, with the features that relate each to the sum. "No payee" is one of them.
-import { hull, overlap, sharedLength } from '../../../annotations/spans.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { hull, overlap, sharedLength } from '#extractors/annotations/spans.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { PrintedSum } from '../amounts/sums.ts';
 import { wordingIn } from '../amounts/wording.ts';
 import type { ItemScope } from '../place.ts';

@@ -2,11 +2,11 @@
 //
 //   Moved by Ek to accept the bid from Holm Paving, and to pay £90 to the Friends of the Park.
 //                             └ link ┘ ^^^^^^^^^^^         └ link ──┘     ^^^^^^^^^^^^^^^^^^^
-import { byStart, disjoint } from '../../../annotations/spans.ts';
-import type { Scope } from '../../../parse/context.ts';
-import { fold } from '../../../text/folding.ts';
-import { longestAt, type PhraseMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { byStart, disjoint } from '#extractors/annotations/spans.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { longestAt, type PhraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { sentencesOf } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { type Name, nameAt, namesIn } from './names.ts';

@@ -2,13 +2,13 @@
 //
 //   … with Holm & Sons Paving, Inc. (Derby) for the car park
 //          ^^^^^^^^^^^^^^^^^^^^^^^^
-import { spansIn } from '../../../annotations/spans.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { moneyIn } from '../../../parse/amounts/amounts.ts';
-import { fold } from '../../../text/folding.ts';
-import { commonParticles } from '../../../text/international.ts';
-import { longestAt, wholeIn } from '../../../text/phrases/matcher.ts';
-import { placedIn, type Span } from '../../../text/span.ts';
+import { spansIn } from '#extractors/annotations/spans.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { commonParticles } from '#extractors/text/international.ts';
+import { longestAt, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { placedIn, type Span } from '#extractors/text/span.ts';
 import { payeeWords, withoutStops } from './words.ts';
 
 export interface Name extends Span {

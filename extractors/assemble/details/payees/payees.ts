@@ -1,11 +1,11 @@
 // Gives each sum of a decision its payee: from its row, its sentence, the rest of the decision, or the item's title.
 
-import { sharedLength, spansIn } from '../../../annotations/spans.ts';
-import { labelRole } from '../../../outline/sections/labels.ts';
-import { attendeeKey } from '../../../parse/context.ts';
-import { fold } from '../../../text/folding.ts';
-import { memoised } from '../../../text/memoised.ts';
-import { overlaps, type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import { sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { attendeeKey } from '#extractors/parse/context.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { overlaps, type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { ownSpans, type Reading } from '../amounts/owners.ts';
 import { wordingOf } from '../amounts/places.ts';
 import { isPossible, type Sum } from '../amounts/states.ts';

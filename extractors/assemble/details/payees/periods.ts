@@ -1,6 +1,7 @@
 // Finds the period of a recurring price: "£40 per month", "an annual fee of £900".
-import type { Amount } from '../../../../schemas/record.ts';
-import { sliceOf } from '../../../text/span.ts';
+
+import { sliceOf } from '#extractors/text/span.ts';
+import type { Amount } from '#schemas/record.ts';
 import type { PrintedSum } from '../amounts/sums.ts';
 import { type Place, wordsIn } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';

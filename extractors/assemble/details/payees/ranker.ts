@@ -1,5 +1,5 @@
 // Ranks the choices for the payee of a sum with a linear model. `npm run train:payees` fits its weights.
-import type { Span } from '../../../text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Choice } from './choices.ts';
 import committed from './weights.json' with { type: 'json' };
 

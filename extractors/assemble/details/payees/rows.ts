@@ -3,8 +3,8 @@
 //   Cheque   Payee         For        Sum             Grants for 2031
 //   1042     Holm Paving   Car park   £900.00         Chess club   £200
 //            ^^^^^^^^^^^                              ^^^^^^^^^^
-import { wholeIn } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import { wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { PrintedSum } from '../amounts/sums.ts';
 import { type ItemScope, paragraphsOf, wordsIn } from '../place.ts';
 import { mayBePayee, namesGrants } from './mentions.ts';

@@ -1,10 +1,10 @@
 // Describes a name for the ranker by its shape and the words beside it. No feature holds a word of the name.
-import { withinLine } from '../../../annotations/spans.ts';
-import { isOldText } from '../../../languages/old-spelling.ts';
-import { vocabularyOf } from '../../../languages/vocabulary.ts';
-import { memoised } from '../../../text/memoised.ts';
-import { longestAt, type PhraseMatcher } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { withinLine } from '#extractors/annotations/spans.ts';
+import { isOldText } from '#extractors/languages/old-spelling.ts';
+import { vocabularyOf } from '#extractors/languages/vocabulary.ts';
+import { memoised } from '#extractors/text/memoised.ts';
+import { longestAt, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { ItemScope } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { type Mention, wordsOfName } from './mentions.ts';

@@ -1,7 +1,7 @@
 // Compiles a language's words for payees.
-import { perLexicon } from '../../../languages/lexicon.ts';
-import { companyWords } from '../../../text/international.ts';
-import { listMatcher, phraseMatcher } from '../../../text/phrases/matcher.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { companyWords } from '#extractors/text/international.ts';
+import { listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
 
 export const withoutStops = (word: string): string => word.replaceAll('.', '');
 

@@ -1,9 +1,9 @@
 // Completes the motions with what only the end of their item shows.
 
-import { detailWords, hasCue } from '../../../assemble/details/words.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { isSubstitute } from '../../../parse/decisions/main-motions.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isSubstitute } from '#extractors/parse/decisions/main-motions.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { fateOf, type Motion } from './motion.ts';
 import { refersBack } from './settlements.ts';
 

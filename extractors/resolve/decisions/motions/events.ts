@@ -3,17 +3,17 @@
 //   Ek moved to buy a truck.    Holm moved to table it.    The motion failed 2-5.    RESOLVED that it be bought.
 //   ^ motion                    ^ motion                   ^ settlement              ^ decision
 
-import { passagesOf, type VoteAnnotation } from '../../../annotations/annotation.ts';
-import { hull, sharedLength, spansIn } from '../../../annotations/spans.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import type { Scope } from '../../../parse/context.ts';
-import { isSubstitute, type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
-import { ownWords } from '../../../parse/statements/motions.ts';
-import type { Statement } from '../../../parse/statements/statements.ts';
-import { statementsIn } from '../../../parse/statements/text-statements.ts';
-import type { Span } from '../../../text/span.ts';
+import { passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Scope } from '#extractors/parse/context.ts';
+import { isSubstitute, type Rank, rankNamedIn, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { ownWords } from '#extractors/parse/statements/motions.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { statementsIn } from '#extractors/parse/statements/text-statements.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Decision, isMotion, isMoved, reportedOutcome } from '../context.ts';
 import { isLabel, labelledRank, motionField, moverAbove } from './labels.ts';
 import { resultIn, type Settlement, settlementIn, settlementOfVote } from './settlements.ts';

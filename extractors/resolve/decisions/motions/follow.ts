@@ -5,12 +5,12 @@
 //   The motion failed 2-5.          open: buy             table: lost
 //   The motion carried 5-2.                               buy: carried
 
-import { hull, overlap, united } from '../../../annotations/spans.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
-import { rulingIn } from '../../../parse/decisions/rulings.ts';
-import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
-import { outside, type Span, sliceOf } from '../../../text/span.ts';
+import { hull, overlap, united } from '#extractors/annotations/spans.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { asksToReconsider, type Rank, rankNamedIn, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
+import { rulingIn } from '#extractors/parse/decisions/rulings.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { outside, type Span, sliceOf } from '#extractors/text/span.ts';
 import { isMotion, isMoved } from '../context.ts';
 import { completeMotions } from './completion.ts';
 import type { DecisionEvent, Event, MotionEvent } from './events.ts';

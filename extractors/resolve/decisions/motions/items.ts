@@ -1,11 +1,11 @@
 // Gives the motions of each item, and says which of them a decision stands for.
 
-import { passagesOf } from '../../../annotations/annotation.ts';
-import { barredSpans } from '../../../annotations/regions.ts';
-import { hull, sharedLength, spansIn } from '../../../annotations/spans.ts';
-import { maxLinkDistance } from '../../../assemble/placement.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
-import { follows } from '../../waivers.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { barredSpans } from '#extractors/annotations/regions.ts';
+import { hull, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import { maxLinkDistance } from '#extractors/assemble/placement.ts';
+import { follows } from '#extractors/resolve/waivers.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Decision, itemAround, type LinkContext } from '../context.ts';
 import { type Event, eventsIn } from './events.ts';
 import { followMotions } from './follow.ts';

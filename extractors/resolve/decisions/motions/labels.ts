@@ -5,14 +5,14 @@
 //   Seconded by Holm,
 //   That the fee be halved.
 
-import { detailWords } from '../../../assemble/details/words.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { type Rank, rankOfMotion } from '../../../parse/decisions/main-motions.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { ownWords } from '../../../parse/statements/motions.ts';
-import type { Statement } from '../../../parse/statements/statements.ts';
-import { hasPhrase } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Rank, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { ownWords } from '#extractors/parse/statements/motions.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isMoved } from '../context.ts';
 
 const maxLabelWords = 3;

@@ -1,10 +1,10 @@
 // Defines a motion, and says what became of it.
 
-import type { VoteAnnotation } from '../../../annotations/annotation.ts';
-import type { Fate, Result } from '../../../annotations/matter.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import type { Rank } from '../../../parse/decisions/main-motions.ts';
-import type { Span } from '../../../text/span.ts';
+import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import type { Fate, Result } from '#extractors/annotations/matter.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Rank } from '#extractors/parse/decisions/main-motions.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Decision } from '../context.ts';
 import type { Settlement } from './settlements.ts';
 

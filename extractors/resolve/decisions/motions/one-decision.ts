@@ -2,17 +2,17 @@
 //
 //   Ek moved to buy a mower.   The motion was carried.   RESOLVED that a mower be bought.      one decision
 
-import { passagesOf } from '../../../annotations/annotation.ts';
-import { carried, dropped, droppedBy } from '../../../annotations/matter.ts';
-import { hull, overlap, spansIn } from '../../../annotations/spans.ts';
-import { maxLinkDistance } from '../../../assemble/placement.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { setsAside } from '../../../parse/decisions/main-motions.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { resultMatchers } from '../../../parse/decisions/rulings.ts';
-import { findPhrases } from '../../../text/phrases/matcher.ts';
-import { outside } from '../../../text/span.ts';
-import { follows } from '../../waivers.ts';
+import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { carried, dropped, droppedBy } from '#extractors/annotations/matter.ts';
+import { hull, overlap, spansIn } from '#extractors/annotations/spans.ts';
+import { maxLinkDistance } from '#extractors/assemble/placement.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { setsAside } from '#extractors/parse/decisions/main-motions.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { follows } from '#extractors/resolve/waivers.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
+import { outside } from '#extractors/text/span.ts';
 import { withPassage } from '../clauses.ts';
 import { type Decision, type DecisionContext, isFormal } from '../context.ts';
 import { extentOf, isInText, motionsByItem } from './items.ts';

@@ -3,12 +3,12 @@
 //   BE IT RESOLVED that the roof be replaced.
 //   Holm moved to approve the resolution. The motion failed.
 
-import { cuesIn } from '../../../assemble/details/words.ts';
-import { perLexicon } from '../../../languages/lexicon.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { findPhrases, hasPhrase, listMatcher } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { cuesIn } from '#extractors/assemble/details/words.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { findPhrases, hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { MotionEvent } from './events.ts';
 import type { Motion } from './motion.ts';
 

@@ -3,15 +3,15 @@
 //   Motion: To buy a mower for $900.                  Ek moved to adopt the following resolution. Carried.
 //   Action: Approved buying a mower for $900.         BE IT RESOLVED that …
 
-import { carried } from '../../../annotations/matter.ts';
-import { hull, spansIn } from '../../../annotations/spans.ts';
-import { detailWords, hasCue } from '../../../assemble/details/words.ts';
-import type { Claim } from '../../../assemble/same/claim.ts';
-import { compare } from '../../../assemble/same/compare.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { sliceOf } from '../../../text/span.ts';
-import { claimOf } from '../../claims.ts';
+import { carried } from '#extractors/annotations/matter.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import type { Claim } from '#extractors/assemble/same/claim.ts';
+import { compare } from '#extractors/assemble/same/compare.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { claimOf } from '#extractors/resolve/claims.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { type Decision, type DecisionContext, isMotion, itemAround } from '../context.ts';
 import { isGuessed } from '../proposals.ts';
 import { fateOf, type Motion, voteOf } from './motion.ts';

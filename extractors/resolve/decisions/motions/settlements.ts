@@ -2,20 +2,20 @@
 //
 //   The amendment failed 2-5.        Roll call on the main motion: …        The motion was withdrawn.
 
-import { passagesOf, type VoteAnnotation } from '../../../annotations/annotation.ts';
-import { carried, droppedBy, type Fate, passing, type Result } from '../../../annotations/matter.ts';
-import { hull, sharedLength } from '../../../annotations/spans.ts';
-import { detailWords } from '../../../assemble/details/words.ts';
-import type { Ruling } from '../../../languages/word-lists/result-words.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { type Rank, rankNamedIn } from '../../../parse/decisions/main-motions.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { rulingIn } from '../../../parse/decisions/rulings.ts';
-import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
-import type { Statement } from '../../../parse/statements/statements.ts';
-import { hasPhrase } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { carried, droppedBy, type Fate, passing, type Result } from '#extractors/annotations/matter.ts';
+import { hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import type { Ruling } from '#extractors/languages/word-lists/result-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Rank, rankNamedIn } from '#extractors/parse/decisions/main-motions.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { rulingIn } from '#extractors/parse/decisions/rulings.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isMotion, reportedOutcome } from '../context.ts';
 import { labelledRank } from './labels.ts';
 

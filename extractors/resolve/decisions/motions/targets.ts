@@ -1,11 +1,11 @@
 // Finds the motion that a vote or a result belongs to, among those that have been put.
-import { hull, overlap } from '../../../annotations/spans.ts';
-import { hasCue } from '../../../assemble/details/words.ts';
-import { maxLinkDistance } from '../../../assemble/placement.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { setsAside } from '../../../parse/decisions/main-motions.ts';
-import { resultMatchers } from '../../../parse/decisions/rulings.ts';
-import type { Span } from '../../../text/span.ts';
+import { hull, overlap } from '#extractors/annotations/spans.ts';
+import { hasCue } from '#extractors/assemble/details/words.ts';
+import { maxLinkDistance } from '#extractors/assemble/placement.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { setsAside } from '#extractors/parse/decisions/main-motions.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { fateOf, type ItemState, type Motion, resultOf } from './motion.ts';
 import type { Settlement } from './settlements.ts';
 

@@ -3,14 +3,14 @@
 //   Ek moved to sell the boat. The motion was lost.           Sale of the boat
 //                                                             For: 2. Against: 5.
 
-import { passagesOf, type VoteAnnotation } from '../../../annotations/annotation.ts';
-import { hull, overlap, sharedLength, spansIn } from '../../../annotations/spans.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { factsIn } from '../../../parse/votes/vote-text.ts';
-import { openingOf } from '../../../text/phrases/matcher.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
-import { follows } from '../../waivers.ts';
+import { passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, overlap, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { factsIn } from '#extractors/parse/votes/vote-text.ts';
+import { follows } from '#extractors/resolve/waivers.ts';
+import { openingOf } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Decision, type DecisionContext, isFormal, isMoved, itemAround } from '../context.ts';
 import { decisionAt } from '../proposals.ts';
 import { moverReach } from './follow.ts';

@@ -2,12 +2,12 @@
 //
 //   Cllrs Holm, Ek and              two people, and more to come
 
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { Lexicon } from '../../../languages/lexicon.ts';
-import { withoutUnparsed } from '../../../languages/names/name-gaps.ts';
-import { type ListPart, peopleOf } from '../../../languages/names/names.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { withoutUnparsed } from '#extractors/languages/names/name-gaps.ts';
+import { type ListPart, peopleOf } from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { affiliatedIn } from '../lists/affiliations.ts';
 import { entriesIn } from '../lists/entries.ts';
 import type { Chunk } from './chunks.ts';

@@ -3,16 +3,16 @@
 //   Til stede:  Christian, Jeppe.  Gæst: Kristian.
 //   └─ chunk ───────────────────┘  └─ chunk ─────┘
 
-import { type Label, labelOf, partyLabel, statesPresence } from '../../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { Lexicon } from '../../../languages/lexicon.ts';
-import type { ListPart } from '../../../languages/names/names.ts';
-import type { ListStatus } from '../../../languages/word-lists/attendance-words.ts';
-import { firstLine, type Line, right } from '../../../layout/model.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { remarksIn } from '../../../parse/people/remarks.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import { type Label, labelOf, partyLabel, statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { ListPart } from '#extractors/languages/names/names.ts';
+import type { ListStatus } from '#extractors/languages/word-lists/attendance-words.ts';
+import { firstLine, type Line, right } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { ZoneBlock } from './zone.ts';
 
 export interface Chunk {

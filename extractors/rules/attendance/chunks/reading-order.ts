@@ -4,9 +4,9 @@
 //              Bo Ek, Member             is read label, name, name, label, none
 //   Absent:    None
 
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { firstLine } from '../../../layout/model.ts';
-import { runsOf } from '../../../text/runs.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { firstLine } from '#extractors/layout/model.ts';
+import { runsOf } from '#extractors/text/runs.ts';
 import type { ZoneBlock } from './zone.ts';
 
 /** Given paragraphs in text order, returns them with each table sorted by page, row and column. */

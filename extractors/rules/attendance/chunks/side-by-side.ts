@@ -3,11 +3,11 @@
 //   Present        Excused       Copies to
 //   Board:         Bo Ek         Ida Lund       ← no attendee
 //   Ann Holm
-import { columnKindOf } from '../../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { remarksIn } from '../../../parse/people/remarks.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { columnKindOf } from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { isSameRow } from '../lists/list-geometry.ts';
 import { markIn } from '../tables/grid-marks.ts';
 import { isNameRow } from './chunk-parts.ts';

@@ -1,14 +1,14 @@
 // Selects the attendance zone: the header, the first items, attendance items and elections of officers.
 
-import { labelOf } from '../../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { perLexicon } from '../../../languages/lexicon.ts';
-import type { ListPart } from '../../../languages/names/names.ts';
-import type { Block } from '../../../layout/model.ts';
-import type { ItemSegment, Segmented } from '../../../outline/model.ts';
-import { talliesIn } from '../../../parse/votes/ballots.ts';
-import { listMatcher, openingOf } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { ListPart } from '#extractors/languages/names/names.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { talliesIn } from '#extractors/parse/votes/ballots.ts';
+import { listMatcher, openingOf } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { officesElected } from '../offices/meeting-offices.ts';
 
 /** A paragraph of the zone. An item heading excludes its number. */

@@ -3,11 +3,11 @@
 //   Herr Ek      SPD, Vertretung für Frau Holm
 //   Frau Lund    Naturschutzbund, per Video
 
-import { isFormOfAddress } from '../../../languages/attendance/roles.ts';
-import type { NameSpan } from '../../../languages/names/names.ts';
-import { remarksIn } from '../../../parse/people/remarks.ts';
-import { fold } from '../../../text/folding.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { isFormOfAddress } from '#extractors/languages/attendance/roles.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { ListText } from '../chunks/chunk-parts.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import type { OpenList } from './list-geometry.ts';

@@ -2,12 +2,12 @@
 //
 //   Ann Holm, Harbour Club        Ann Holm, Bo Ek,       ← a list over wrapped lines is none of these
 //   Bo Ek, Mikado                 Carla Dam
-import { sameSpan } from '../../../annotations/spans.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { Lexicon } from '../../../languages/lexicon.ts';
-import { type ListPart, listParts, type NameSpan } from '../../../languages/names/names.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { sameSpan } from '#extractors/annotations/spans.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { type ListPart, listParts, type NameSpan } from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { endsEntry, linesOf } from './entries.ts';
 

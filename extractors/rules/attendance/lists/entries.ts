@@ -1,11 +1,11 @@
 // Parses a list value as either one wrapped list or one person per line.
 
-import type { Lexicon } from '../../../languages/lexicon.ts';
-import { type ListPart, listParts } from '../../../languages/names/names.ts';
-import type { Line } from '../../../layout/model.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import type { Span } from '../../../text/span.ts';
-import { sliceOf } from '../../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { type ListPart, listParts } from '#extractors/languages/names/names.ts';
+import type { Line } from '#extractors/layout/model.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
 /** Given a span inside a paragraph, returns the parts of the list it holds. */

@@ -5,10 +5,10 @@
 //   Ann Holm
 //   Youth delegates     a group label that is in no word list
 //   Bo Ek
-import { type Label, labelOf, statesPresence } from '../../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { type Label, labelOf, statesPresence } from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { isNameRow } from '../chunks/chunk-parts.ts';
 import { type Chunk, isBareLabel } from '../chunks/chunks.ts';
 import { isSameRow } from './list-geometry.ts';

@@ -3,9 +3,9 @@
 //   Present:   Ann Holm     Chair        an entry, and a cell beside it
 //              Bo Ek                     below the entry: the list goes on
 
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { NameSpan } from '../../../languages/names/names.ts';
-import type { Line } from '../../../layout/model.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import type { Line } from '#extractors/layout/model.ts';
 import { type Chunk, isBareLabel } from '../chunks/chunks.ts';
 import { linesOf } from './entries.ts';
 import type { ListEntry, ListMeaning } from './list-mentions.ts';

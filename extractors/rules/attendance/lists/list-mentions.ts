@@ -1,13 +1,14 @@
 // Converts a list entry to a mention with status, role and remarks.
-import type { AttendanceStatus } from '../../../../schemas/record.ts';
-import { type RoleInfo, roleInfoOf } from '../../../languages/attendance/roles.ts';
-import { attendanceConfidence } from '../../../languages/attendance/thresholds.ts';
-import type { Lexicon } from '../../../languages/lexicon.ts';
-import { type NameSpan, namesIn } from '../../../languages/names/names.ts';
-import type { ListOf, Office } from '../../../languages/word-lists/attendance-words.ts';
-import type { Mention } from '../../../parse/people/mentions.ts';
-import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+
+import { type RoleInfo, roleInfoOf } from '#extractors/languages/attendance/roles.ts';
+import { attendanceConfidence } from '#extractors/languages/attendance/thresholds.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { type NameSpan, namesIn } from '#extractors/languages/names/names.ts';
+import type { ListOf, Office } from '#extractors/languages/word-lists/attendance-words.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { remarksIn, statusWith } from '#extractors/parse/people/remarks.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';
 
 /** What a label says of those listed under it. */

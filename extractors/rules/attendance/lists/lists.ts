@@ -4,17 +4,17 @@
 //   Ann Holm                      Bo Ek          ← each entry belongs to the list above it
 //   Carla Dam
 
-import { isForPublic, statesManner } from '../../../languages/attendance/labels.ts';
-import { officesIn } from '../../../languages/attendance/roles.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { ListPart, NameSpan } from '../../../languages/names/names.ts';
-import { peopleOf } from '../../../languages/names/names.ts';
-import type { RemarkMeaning } from '../../../languages/word-lists/attendance-words.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import type { Statements } from '../../../parse/people/mentions.ts';
-import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
-import { fold } from '../../../text/folding.ts';
-import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+import { isForPublic, statesManner } from '#extractors/languages/attendance/labels.ts';
+import { officesIn } from '#extractors/languages/attendance/roles.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { ListPart, NameSpan } from '#extractors/languages/names/names.ts';
+import { peopleOf } from '#extractors/languages/names/names.ts';
+import type { RemarkMeaning } from '#extractors/languages/word-lists/attendance-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Statements } from '#extractors/parse/people/mentions.ts';
+import { remarksIn, statusWith } from '#extractors/parse/people/remarks.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { areNames, breaksOff, type ListText, partsOf } from '../chunks/chunk-parts.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { isAffiliation } from './affiliation-cells.ts';

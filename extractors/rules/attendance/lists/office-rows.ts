@@ -3,11 +3,11 @@
 //   Absent:
 //   Vice Chairman      Ann Holm
 //   Commissioner       Bo Ek
-import { officeOf } from '../../../languages/attendance/roles.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { listParts } from '../../../languages/names/names.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { officeOf } from '#extractors/languages/attendance/roles.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { listParts } from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { isNameRow } from '../chunks/chunk-parts.ts';
 import { type Chunk, isBareLabel } from '../chunks/chunks.ts';
 import { isSameRow } from './list-geometry.ts';

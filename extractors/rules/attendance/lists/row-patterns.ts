@@ -3,8 +3,8 @@
 //   Holm, Dr. Anna (chair)        Bo Ek, Senator Ann Holm;
 //   Ek, Bo                        Ida Lund, Council Member Per Dam;
 
-import { isFormOfAddress, officeOf } from '../../../languages/attendance/roles.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
+import { isFormOfAddress, officeOf } from '#extractors/languages/attendance/roles.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
 import {
   type ListPart,
   listParts,
@@ -12,12 +12,12 @@ import {
   partsAt,
   peopleOf,
   wholeName,
-} from '../../../languages/names/names.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { fold } from '../../../text/folding.ts';
-import { degree, nameParticles } from '../../../text/international.ts';
-import { isSuffix } from '../../../text/name-suffixes.ts';
-import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+} from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { degree, nameParticles } from '#extractors/text/international.ts';
+import { isSuffix } from '#extractors/text/name-suffixes.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import { linesOf } from './entries.ts';
 

@@ -1,8 +1,9 @@
 // Detects which meeting offices an item fills from its title: "Valg af dirigent og referent".
-import type { AttendanceRole } from '../../../../schemas/record.ts';
-import { perLexicon } from '../../../languages/lexicon.ts';
-import type { ItemSegment, Segmented } from '../../../outline/model.ts';
-import { candidatePhrases, listMatcher, openingOf, phraseMatcher } from '../../../text/phrases/matcher.ts';
+
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { candidatePhrases, listMatcher, openingOf, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import type { AttendanceRole } from '#schemas/record.ts';
 
 const matchersOf = perLexicon(({ language }) => ({
   electing: listMatcher(language.attendance.electing),

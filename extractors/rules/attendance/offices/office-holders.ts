@@ -1,17 +1,18 @@
 // Finds who was elected to a meeting office, presided or took the minutes.
 //
 //   Som dirigent blev valgt Bo Ek.   ·   The meeting was called to order by Supervisor Lund.
-import type { AttendanceRole } from '../../../../schemas/record.ts';
-import { officesIn, roleInfoOf } from '../../../languages/attendance/roles.ts';
-import { attendanceConfidence, attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { listParts, type NameSpan } from '../../../languages/names/names.ts';
-import type { ItemSegment, Segmented } from '../../../outline/model.ts';
-import { type CueMatch, type CueMatcher, cueMatcher, findCues } from '../../../parse/people/cues.ts';
-import type { Mention } from '../../../parse/people/mentions.ts';
-import { peopleAtEnd, peopleBeside, personAtEnd } from '../../../parse/people/name-ends.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+
+import { officesIn, roleInfoOf } from '#extractors/languages/attendance/roles.ts';
+import { attendanceConfidence, attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { listParts, type NameSpan } from '#extractors/languages/names/names.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { type CueMatch, type CueMatcher, cueMatcher, findCues } from '#extractors/parse/people/cues.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { peopleAtEnd, peopleBeside, personAtEnd } from '#extractors/parse/people/name-ends.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { AttendanceRole } from '#schemas/record.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { officesElected } from './meeting-offices.ts';
 

@@ -1,9 +1,10 @@
 // Merges the mentions from all rules into people, each with one status and role.
-import type { AttendanceRole, AttendanceStatus } from '../../../../schemas/record.ts';
-import { rolePrecedence } from '../../../languages/attendance/roles.ts';
-import { attendanceConfidence } from '../../../languages/attendance/thresholds.ts';
-import type { Mention } from '../../../parse/people/mentions.ts';
-import { bestFit, type NameKey, nameKey } from '../../../parse/people/person-match.ts';
+
+import { rolePrecedence } from '#extractors/languages/attendance/roles.ts';
+import { attendanceConfidence } from '#extractors/languages/attendance/thresholds.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { bestFit, type NameKey, nameKey } from '#extractors/parse/people/person-match.ts';
+import type { AttendanceRole, AttendanceStatus } from '#schemas/record.ts';
 
 export interface Person {
   /** The fullest printed form. */

@@ -1,10 +1,10 @@
 // Keeps remarks in the course of business from overriding the roll.
 
-import type { Segmented } from '../../../outline/model.ts';
-import { isOtherApology } from '../../../parse/people/absences.ts';
-import type { Mention } from '../../../parse/people/mentions.ts';
-import { occasionOf } from '../../../parse/people/occasions.ts';
-import { fits, nameKey, nameMatchRank } from '../../../parse/people/person-match.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isOtherApology } from '#extractors/parse/people/absences.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { occasionOf } from '#extractors/parse/people/occasions.ts';
+import { fits, nameKey, nameMatchRank } from '#extractors/parse/people/person-match.ts';
 import { isAttendanceItem } from '../chunks/zone.ts';
 
 /** "Bo Ek was excused during this item", or "Absent for item 3: Bo Ek". */

@@ -1,12 +1,13 @@
 // Extracts whether the quorum was met and how many were present.
-import type { Meeting } from '../../../../schemas/record.ts';
-import { spansIn } from '../../../annotations/spans.ts';
-import { regionMatchers } from '../../../languages/matchers/regions.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { hasDecisionCue } from '../../../outline/outline/decision-cues.ts';
-import { quorumStatements } from '../../../parse/meeting/quorum.ts';
-import { hasPhrase } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
+
+import { spansIn } from '#extractors/annotations/spans.ts';
+import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { hasDecisionCue } from '#extractors/outline/outline/decision-cues.ts';
+import { quorumStatements } from '#extractors/parse/meeting/quorum.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import type { Meeting } from '#schemas/record.ts';
 import { attendanceZone } from '../chunks/zone.ts';
 
 /**

@@ -1,22 +1,23 @@
 // Extracts the people named in attendance sentences.
 //
 //   Board members present were Trustee Holm, Trustee Ek and Supervisor Lund. Clerk Bay was also present.
-import type { AttendanceStatus } from '../../../../schemas/record.ts';
-import { hull } from '../../../annotations/spans.ts';
-import { roleInfoOf } from '../../../languages/attendance/roles.ts';
-import { attendanceConfidence, attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import type { NameSpan } from '../../../languages/names/names.ts';
-import type { ListOf, ListStatus } from '../../../languages/word-lists/attendance-words.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { absencesIn } from '../../../parse/people/absences.ts';
-import { type CueMatch, cueMatcher, findCues } from '../../../parse/people/cues.ts';
-import { attendanceSentences } from '../../../parse/people/list-ends.ts';
-import type { Mention, Statements } from '../../../parse/people/mentions.ts';
-import { isInBracket, peopleBeside } from '../../../parse/people/name-ends.ts';
-import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
-import { spacePartCount } from '../../../text/characters.ts';
-import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+
+import { hull } from '#extractors/annotations/spans.ts';
+import { roleInfoOf } from '#extractors/languages/attendance/roles.ts';
+import { attendanceConfidence, attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { NameSpan } from '#extractors/languages/names/names.ts';
+import type { ListOf, ListStatus } from '#extractors/languages/word-lists/attendance-words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { absencesIn } from '#extractors/parse/people/absences.ts';
+import { type CueMatch, cueMatcher, findCues } from '#extractors/parse/people/cues.ts';
+import { attendanceSentences } from '#extractors/parse/people/list-ends.ts';
+import type { Mention, Statements } from '#extractors/parse/people/mentions.ts';
+import { isInBracket, peopleBeside } from '#extractors/parse/people/name-ends.ts';
+import { remarksIn, statusWith } from '#extractors/parse/people/remarks.ts';
+import { spacePartCount } from '#extractors/text/characters.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
 interface Meaning {

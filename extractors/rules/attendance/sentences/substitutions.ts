@@ -2,18 +2,18 @@
 //
 //   Bo Ek (V) mødte i stedet for Carla Dam (V).      Councillor Holm for Councillor Bay
 
-import { attendanceConfidence, attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { listParts, type NameSpan } from '../../../languages/names/names.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import type { Mention, Statements } from '../../../parse/people/mentions.ts';
-import { personAtEnd } from '../../../parse/people/name-ends.ts';
-import { fold } from '../../../text/folding.ts';
-import { Phrase } from '../../../text/phrases/phrase.ts';
-import { PhraseIndex } from '../../../text/phrases/phrase-index.ts';
-import { wordKeysWithin } from '../../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import { type Span, trimmed } from '../../../text/span.ts';
+import { attendanceConfidence, attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { listParts, type NameSpan } from '#extractors/languages/names/names.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Mention, Statements } from '#extractors/parse/people/mentions.ts';
+import { personAtEnd } from '#extractors/parse/people/name-ends.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { Phrase } from '#extractors/text/phrases/phrase.ts';
+import { PhraseIndex } from '#extractors/text/phrases/phrase-index.ts';
+import { wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
 /** The words around the two slots of a phrase, in printed order. */

@@ -3,16 +3,17 @@
 //   members                    substitutes
 //   [X] Holm Anna, chair       [ ] Ek Bo
 //   [ ] Dam Carla              [X] Lund Ida         ← replaces the member beside her
-import type { AttendanceStatus } from '../../../../schemas/record.ts';
-import { officeOf, roleInfoOf } from '../../../languages/attendance/roles.ts';
-import { attendanceConfidence, attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import type { Lexicon } from '../../../languages/lexicon.ts';
-import { listParts, type NameSpan } from '../../../languages/names/names.ts';
-import { type Block, firstLine } from '../../../layout/model.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import type { Mention } from '../../../parse/people/mentions.ts';
-import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+
+import { officeOf, roleInfoOf } from '#extractors/languages/attendance/roles.ts';
+import { attendanceConfidence, attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { listParts, type NameSpan } from '#extractors/languages/names/names.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { remarksIn, statusWith } from '#extractors/parse/people/remarks.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
 export interface Checkboxes {

@@ -3,16 +3,16 @@
 //   Surname   Given name   Party          Absent      Proxy given to
 //   Holm      Anna         Green          Bo Ek       Anna Holm
 
-import { columnKindOf } from '../../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { isPartyName, nameWordsOf } from '../../../languages/names/name-words.ts';
-import { listParts, type NameSpan, peopleOf, surnameFirst } from '../../../languages/names/names.ts';
-import type { ColumnKind } from '../../../languages/word-lists/attendance-words.ts';
-import { rowsOf, tablesOf } from '../../../layout/tables/table-view.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { remarksIn } from '../../../parse/people/remarks.ts';
-import { fold } from '../../../text/folding.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { columnKindOf } from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { isPartyName, nameWordsOf } from '#extractors/languages/names/name-words.ts';
+import { listParts, type NameSpan, peopleOf, surnameFirst } from '#extractors/languages/names/names.ts';
+import type { ColumnKind } from '#extractors/languages/word-lists/attendance-words.ts';
+import { rowsOf, tablesOf } from '#extractors/layout/tables/table-view.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { remarksIn } from '#extractors/parse/people/remarks.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { type Chunk, isBareLabel } from '../chunks/chunks.ts';
 import { markIn } from './grid-marks.ts';
 

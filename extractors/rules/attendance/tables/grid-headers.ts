@@ -1,16 +1,16 @@
 // Maps the column headers of an attendance grid to statuses.
 
-import type { AttendanceStatus } from '../../../../schemas/record.ts';
-import { labelOf } from '../../../languages/attendance/labels.ts';
-import { attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { listParts } from '../../../languages/names/names.ts';
-import { type Block, firstLine, right } from '../../../layout/model.ts';
-import { type Extent, headerFinder } from '../../../layout/tables/column-headers.ts';
-import { rowsOf } from '../../../layout/tables/table-view.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
-import { optionsOf } from '../../../parse/votes/options.ts';
-import { sliceOf } from '../../../text/span.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { listParts } from '#extractors/languages/names/names.ts';
+import { type Block, firstLine, right } from '#extractors/layout/model.ts';
+import { type Extent, headerFinder } from '#extractors/layout/tables/column-headers.ts';
+import { rowsOf } from '#extractors/layout/tables/table-view.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { remarksIn, statusWith } from '#extractors/parse/people/remarks.ts';
+import { optionsOf } from '#extractors/parse/votes/options.ts';
+import { sliceOf } from '#extractors/text/span.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { markIn, onePerson } from './grid-marks.ts';
 

@@ -1,13 +1,14 @@
 // Parses an attendance mark in a grid cell and any remark after it.
 //
 //   x      Deltog (til kl. 13.10)      X, secretary
-import type { AttendanceStatus } from '../../../../schemas/record.ts';
-import { officesIn } from '../../../languages/attendance/roles.ts';
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { listParts, type NameSpan } from '../../../languages/names/names.ts';
-import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
-import { fold } from '../../../text/folding.ts';
-import { type Span, sliceOf, trimmed } from '../../../text/span.ts';
+
+import { officesIn } from '#extractors/languages/attendance/roles.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { listParts, type NameSpan } from '#extractors/languages/names/names.ts';
+import { remarksIn, statusWith } from '#extractors/parse/people/remarks.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
 const marksOf = perLexicon(({ language }) =>

@@ -4,19 +4,19 @@
 //   Ann Holm       x                      Commissioner Ek: Here.
 //   Bo Ek                    x
 
-import type { AttendanceStatus } from '../../../../schemas/record.ts';
-import { hull } from '../../../annotations/spans.ts';
-import { labelOf } from '../../../languages/attendance/labels.ts';
-import { roleInfoOf } from '../../../languages/attendance/roles.ts';
-import { attendanceConfidence, attendanceThresholds as t } from '../../../languages/attendance/thresholds.ts';
-import { listParts, type NameSpan } from '../../../languages/names/names.ts';
-import type { ListOf } from '../../../languages/word-lists/attendance-words.ts';
-import { type Block, firstLine } from '../../../layout/model.ts';
-import { tablesOf } from '../../../layout/tables/table-view.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import type { Mention } from '../../../parse/people/mentions.ts';
-import { remarksIn, statusWith } from '../../../parse/people/remarks.ts';
-import { type Span, sliceOf } from '../../../text/span.ts';
+import { hull } from '#extractors/annotations/spans.ts';
+import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { roleInfoOf } from '#extractors/languages/attendance/roles.ts';
+import { attendanceConfidence, attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
+import { listParts, type NameSpan } from '#extractors/languages/names/names.ts';
+import type { ListOf } from '#extractors/languages/word-lists/attendance-words.ts';
+import { type Block, firstLine } from '#extractors/layout/model.ts';
+import { tablesOf } from '#extractors/layout/tables/table-view.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { Mention } from '#extractors/parse/people/mentions.ts';
+import { remarksIn, statusWith } from '#extractors/parse/people/remarks.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { AttendanceStatus } from '#schemas/record.ts';
 import type { Chunk } from '../chunks/chunks.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 import { mentionOf as substituteMention } from '../sentences/substitutions.ts';

@@ -1,10 +1,10 @@
 // Joins the fragments of a table's decision cell, which a page break or the neighbouring columns interrupt.
 
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { joinedFacts } from '../../../parse/votes/vote-facts.ts';
-import { hasPhrase, listMatcher } from '../../../text/phrases/matcher.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { joinedFacts } from '#extractors/parse/votes/vote-facts.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import type { LabelledMatter } from './verdict-labels.ts';
 
 /** Merges matters of a decision column that continue mid-sentence, and drops any that only open or close the meeting. */

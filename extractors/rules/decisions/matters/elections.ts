@@ -3,19 +3,19 @@
 //   6. Valg af kasserer            6. Valg af dirigent og referent        6. Wahlen
 //   Bo Ek                          Bo Ek er dirigent og referent          Kassier: Bo Ek (30 Ja, 2 Nein)
 
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { listParts } from '../../../languages/names/names.ts';
-import type { ItemSegment, Segmented } from '../../../outline/model.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import type { FoundOutcome } from '../../../parse/decisions/outcome.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { isElection } from '../../../parse/items/elections.ts';
-import type { Statement } from '../../../parse/statements/statements.ts';
-import { noVote } from '../../../parse/votes/vote-facts.ts';
-import { wordCount } from '../../../text/characters.ts';
-import { fold } from '../../../text/folding.ts';
-import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { listParts } from '#extractors/languages/names/names.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import type { FoundOutcome } from '#extractors/parse/decisions/outcome.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { isElection } from '#extractors/parse/items/elections.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { noVote } from '#extractors/parse/votes/vote-facts.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { findPhrases, hasPhrase, listMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Matter } from './matters.ts';
 
 const matchersOf = perLexicon(({ language: { attendance } }: Lexicon) => ({

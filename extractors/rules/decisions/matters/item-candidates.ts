@@ -1,16 +1,16 @@
 // Collects the decision candidates of an item from labelled and unlabelled text.
 
-import type { ItemSegment, Segmented } from '../../../outline/model.ts';
-import type { FactContext } from '../../../parse/context.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { isElection } from '../../../parse/items/elections.ts';
-import { isForAnother } from '../../../parse/statements/own-recommendations.ts';
-import { statementsIn } from '../../../parse/statements/text-statements.ts';
-import { voteBeside } from '../../../parse/votes/vote-columns.ts';
-import { joinedFacts } from '../../../parse/votes/vote-facts.ts';
-import { hasPhrase } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import type { FactContext } from '#extractors/parse/context.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { isElection } from '#extractors/parse/items/elections.ts';
+import { isForAnother } from '#extractors/parse/statements/own-recommendations.ts';
+import { statementsIn } from '#extractors/parse/statements/text-statements.ts';
+import { voteBeside } from '#extractors/parse/votes/vote-columns.ts';
+import { joinedFacts } from '#extractors/parse/votes/vote-facts.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type Zones, zonesOf } from '../zones/zones.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import { cellsJoined } from './decision-cells.ts';

@@ -1,14 +1,14 @@
 // Builds a matter from the text under a decision label, excluding separate tallies and attendance.
 //
 //   Beslutning: Godkendt. (B) stemte imod. ~Fraværende: Ek.~
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { numberIn } from '../../../parse/decisions/numbers.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { isMajorityLine } from '../../../parse/statements/parse-statement.ts';
-import type { Statement } from '../../../parse/statements/statements.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { noVote, type VoteFacts } from '../../../parse/votes/vote-facts.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { numberIn } from '#extractors/parse/decisions/numbers.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { isMajorityLine } from '#extractors/parse/statements/parse-statement.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { noVote, type VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
 import {
   firstPhrase,
   hasPhrase,
@@ -16,9 +16,9 @@ import {
   type PhraseMatcher,
   startsWithPhrase,
   wholeIn,
-} from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
-import { overlaps } from '../../../text/span.ts';
+} from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import type { Matter } from './matters.ts';
 import { roundsOf } from './rounds.ts';
 

@@ -2,13 +2,13 @@
 //
 //   Votering: Enstemmig vedtatt.      Beschluss: …  /  Anwesend: 7, Ja: 5, Nein: 2
 
-import type { Segmented } from '../../../outline/model.ts';
-import type { FactContext } from '../../../parse/context.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import type { Statement } from '../../../parse/statements/statements.ts';
-import { statementsIn } from '../../../parse/statements/text-statements.ts';
-import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from '../../../parse/votes/vote-facts.ts';
-import type { Span } from '../../../text/span.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import type { FactContext } from '#extractors/parse/context.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { statementsIn } from '#extractors/parse/statements/text-statements.ts';
+import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from '#extractors/parse/votes/vote-facts.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Zones } from '../zones/zones.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import type { Matter } from './matters.ts';

@@ -1,10 +1,10 @@
 // Defines a matter: one motion or decision with its vote, built from statements by steps.ts.
 
-import type { FoundOutcome } from '../../../parse/decisions/outcome.ts';
-import type { Statement, StatementKind } from '../../../parse/statements/statements.ts';
-import type { Unit } from '../../../parse/statements/units.ts';
-import type { VoteFacts } from '../../../parse/votes/vote-facts.ts';
-import type { Span } from '../../../text/span.ts';
+import type { FoundOutcome } from '#extractors/parse/decisions/outcome.ts';
+import type { Statement, StatementKind } from '#extractors/parse/statements/statements.ts';
+import type { Unit } from '#extractors/parse/statements/units.ts';
+import type { VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 export interface Matter {
   /** The statement that opened it. */

@@ -2,9 +2,9 @@
 //
 //   Ek moved to adopt the plan.  /  (discussion)  /  Carried.     the motion still open
 
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import type { Statement } from '../../../parse/statements/statements.ts';
-import type { VoteFacts } from '../../../parse/votes/vote-facts.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import type { VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
 import type { Matter } from './matters.ts';
 
 /** The last motion with no result yet. */

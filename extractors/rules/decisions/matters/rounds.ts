@@ -2,7 +2,7 @@
 //
 //   The amendment was lost by 8 votes to 31. The motion was then carried by 33 votes to 6.
 //   ^ round                                  ^ round
-import { joinedFacts, noVote, type VoteFacts } from '../../../parse/votes/vote-facts.ts';
+import { joinedFacts, noVote, type VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
 
 /** Merges the facts of consecutive sentences into one entry per vote; never empty. */
 export function roundsOf(reported: readonly VoteFacts[]): readonly [VoteFacts, ...VoteFacts[]] {

@@ -1,16 +1,16 @@
 // Extracts the matters of one section, with or without a decision label.
 
-import type { SectionSegment, Segmented } from '../../../outline/model.ts';
-import type { FactContext } from '../../../parse/context.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { ownRecommendation } from '../../../parse/statements/own-recommendations.ts';
-import type { Statement } from '../../../parse/statements/statements.ts';
-import { statementsIn } from '../../../parse/statements/text-statements.ts';
-import { closingPair } from '../../../parse/votes/mover-pairs.ts';
-import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from '../../../parse/votes/vote-facts.ts';
-import { wordKeys } from '../../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import type { Span } from '../../../text/span.ts';
+import type { SectionSegment, Segmented } from '#extractors/outline/model.ts';
+import type { FactContext } from '#extractors/parse/context.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { ownRecommendation } from '#extractors/parse/statements/own-recommendations.ts';
+import type { Statement } from '#extractors/parse/statements/statements.ts';
+import { statementsIn } from '#extractors/parse/statements/text-statements.ts';
+import { closingPair } from '#extractors/parse/votes/mover-pairs.ts';
+import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from '#extractors/parse/votes/vote-facts.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { passages } from '../passages/passages.ts';
 import { separatorRule, withoutClosing, withoutRepeatedHeadings } from '../zones/text-end.ts';
 import { labelledMatter } from './labelled.ts';

@@ -2,21 +2,21 @@
 //
 //   Ek moved to adopt the rules. For 4, against 2. The motion did not obtain the majority required.
 
-import type { Lexicon } from '../../../languages/lexicon.ts';
-import type { Ruling } from '../../../languages/word-lists/result-words.ts';
-import type { ItemSegment, Segmented } from '../../../outline/model.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { isDefeat, resultMatchers, rulingIn } from '../../../parse/decisions/rulings.ts';
-import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { countsIn } from '../../../parse/votes/counts.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { joinedFacts, type VoteFacts } from '../../../parse/votes/vote-facts.ts';
-import { firstPhrase, hasPhrase } from '../../../text/phrases/matcher.ts';
-import { wordKeys } from '../../../text/phrases/word-keys.ts';
-import { sentencesIn } from '../../../text/sentences.ts';
-import type { Span } from '../../../text/span.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import type { Ruling } from '#extractors/languages/word-lists/result-words.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { isDefeat, resultMatchers, rulingIn } from '#extractors/parse/decisions/rulings.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { countsIn } from '#extractors/parse/votes/counts.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { joinedFacts, type VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
+import { firstPhrase, hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
 import type { Matter } from './matters.ts';
 import { hasVoteDetails } from './pending-matters.ts';

@@ -3,10 +3,10 @@
 //   motion → seconding → (discussion) → result, tally     one matter: text = motion and seconding, vote = the rest
 //   formal statement                                one matter, with its own vote if it reports one
 
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import type { Statement, StatementKind } from '../../../parse/statements/statements.ts';
-import { joinedFacts, noVote, type VoteFacts } from '../../../parse/votes/vote-facts.ts';
-import type { Span } from '../../../text/span.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import type { Statement, StatementKind } from '#extractors/parse/statements/statements.ts';
+import { joinedFacts, noVote, type VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
+import type { Span } from '#extractors/text/span.ts';
 import { isLabelLine, isLone, leadsTally } from '../forms.ts';
 import type { Matter, MatterText } from './matters.ts';
 import {

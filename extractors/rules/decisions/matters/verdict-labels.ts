@@ -3,12 +3,12 @@
 //   STATUS                                BESLUIT
 //   Goedgekeurd met 35 stemmen voor.      Artikel 1. De raad stelt het reglement vast.
 
-import type { Segmented } from '../../../outline/model.ts';
-import { outcomeIn } from '../../../parse/decisions/outcome.ts';
-import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { joinedFacts } from '../../../parse/votes/vote-facts.ts';
-import type { Span } from '../../../text/span.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { joinedFacts } from '#extractors/parse/votes/vote-facts.ts';
+import type { Span } from '#extractors/text/span.ts';
 import type { Matter } from './matters.ts';
 
 /** A matter with its label. */

@@ -4,15 +4,15 @@
 //   Ek og Holm stiller op.      Ek foreslog, at der købes to bænke.
 //   Begge blev valgt.           Holm var imod. Forslaget blev vedtaget.
 
-import type { Segmented } from '../../../outline/model.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { decidesOnAll, lacksSubject } from '../../../parse/decisions/subjectless.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { entriesAbove } from '../../../parse/statements/lists.ts';
-import type { Passage, Statement } from '../../../parse/statements/statements.ts';
-import { wordCount } from '../../../text/characters.ts';
-import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { decidesOnAll, lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { entriesAbove } from '#extractors/parse/statements/lists.ts';
+import type { Passage, Statement } from '#extractors/parse/statements/statements.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findPhrases, hasPhrase, startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** The sentence at an index with its antecedent; null if it is self-contained or refers to the whole item. */
 export function withAntecedent(segmented: Segmented, statements: readonly Statement[], at: number): Passage | null {

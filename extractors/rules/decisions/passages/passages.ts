@@ -3,12 +3,12 @@
 //   It was moved by Ek that: "The board adopts …"       Til bestyrelsen blev valgt:  • Ek  • Holm
 //                             ^^^^^^^^^^^^^^^^^^^       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^    ^^    ^^^^
 
-import type { Segmented } from '../../../outline/model.ts';
-import { isOnAnother } from '../../../parse/decisions/main-motions.ts';
-import { decisionMatchers, matchesExcept } from '../../../parse/decisions/matchers.ts';
-import { lacksSubject } from '../../../parse/decisions/subjectless.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { listBelow } from '../../../parse/statements/lists.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { isOnAnother } from '#extractors/parse/decisions/main-motions.ts';
+import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { listBelow } from '#extractors/parse/statements/lists.ts';
 import {
   leadsOn,
   ownWords,
@@ -16,16 +16,16 @@ import {
   wordsBefore,
   wordsBeforeMover,
   wordsBelow,
-} from '../../../parse/statements/motions.ts';
-import type { Passage, Statement } from '../../../parse/statements/statements.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { moverPairAt } from '../../../parse/votes/mover-pairs.ts';
-import { moversIn } from '../../../parse/votes/movers.ts';
-import { namedMotion } from '../../../parse/votes/named-motions.ts';
-import { joinedFacts, noVote, type VoteFacts } from '../../../parse/votes/vote-facts.ts';
-import { hasPhrase } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
-import { sliceOf } from '../../../text/span.ts';
+} from '#extractors/parse/statements/motions.ts';
+import type { Passage, Statement } from '#extractors/parse/statements/statements.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { moverPairAt } from '#extractors/parse/votes/mover-pairs.ts';
+import { moversIn } from '#extractors/parse/votes/movers.ts';
+import { namedMotion } from '#extractors/parse/votes/named-motions.ts';
+import { joinedFacts, noVote, type VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import type { Matter, MatterText, Proposal } from '../matters/matters.ts';
 import { belowCapitals } from '../zones/capital-labels.ts';
 import { withAntecedent } from './antecedents.ts';

@@ -4,10 +4,10 @@
 //     1. Agree to …;
 //     2. Note that …
 
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import type { Passage, Statement } from '../../../parse/statements/statements.ts';
-import { type PhraseMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import type { Passage, Statement } from '#extractors/parse/statements/statements.ts';
+import { type PhraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** A resolution runs on over clauses that end with a colon or semicolon, and over its numbered list. */
 export function resolutionText(

@@ -2,8 +2,8 @@
 //
 //   Indstilling: Bestyrelsen godkender optagelsen       ← recommended
 //   Ek fortalte om klubben. Optagelsen godkendt.        ← the outcome
-import type { SectionSegment, Segmented } from '../../../outline/model.ts';
-import type { Span } from '../../../text/span.ts';
+import type { SectionSegment, Segmented } from '#extractors/outline/model.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Given a section, returns the paragraphs below a recommendation on the line of its label; none elsewhere. */
 export function belowRecommendation({ role, heading, body }: SectionSegment, segmented: Segmented): Span[] {

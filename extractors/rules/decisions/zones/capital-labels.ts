@@ -2,7 +2,7 @@
 //
 //   Après en avoir délibéré, le conseil, à l'unanimité, DÉCIDE :      De raad, gelezen het voorstel, BESLUIT:
 //   - d'acheter le terrain ;                                          1. de verordening vast te stellen;
-import type { Span } from '../../../text/span.ts';
+import type { Span } from '#extractors/text/span.ts';
 
 /** Uppercase verbs such as `BESLUIT` and `DÉCIDE`; shorter words are abbreviations. */
 const verb = /(?:^|[\s,])\p{Lu}{6,20}(?:\s\p{Lu}{2,10}){0,3}\s?:$/u;

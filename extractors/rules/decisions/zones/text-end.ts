@@ -5,18 +5,18 @@
 //   _______                             Nesbyen, 22. mai 2019
 //   Lautakunta § 65 24.9.2013           Hanna Moe        Laila Lie
 
-import { type Lexicon, perLexicon } from '../../../languages/lexicon.ts';
-import { linesIn } from '../../../layout/evidence.ts';
-import type { Layout, Line } from '../../../layout/model.ts';
-import type { Segmented } from '../../../outline/model.ts';
-import { labelRole } from '../../../outline/sections/labels.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { meetingHeads } from '../../../parse/history/heads.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { findDates } from '../../../text/dates.ts';
-import { hasPhrase, listMatcher, wholeIn } from '../../../text/phrases/matcher.ts';
-import { type Span, trimmed } from '../../../text/span.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Layout, Line } from '#extractors/layout/model.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { labelRole } from '#extractors/outline/sections/labels.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { meetingHeads } from '#extractors/parse/history/heads.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { hasPhrase, listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { type Span, trimmed } from '#extractors/text/span.ts';
 
 /** Truncates a section body at such a line, other than its first. */
 export function withoutClosing(body: Span, segmented: Segmented): Span {

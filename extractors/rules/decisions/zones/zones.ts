@@ -1,18 +1,18 @@
 // Selects the parts of an item that may contain decisions, labelled or not.
 
-import type { ItemSegment, SectionSegment, Segmented } from '../../../outline/model.ts';
-import { itemWithout } from '../../../outline/sections/sections.ts';
-import type { FactContext } from '../../../parse/context.ts';
-import { decisionMatchers } from '../../../parse/decisions/matchers.ts';
-import { decisionThresholds as t } from '../../../parse/decisions/thresholds.ts';
-import { historyIn } from '../../../parse/history/history.ts';
-import { ownRecommendation } from '../../../parse/statements/own-recommendations.ts';
-import { voteMatchers } from '../../../parse/votes/matchers.ts';
-import { findDates } from '../../../text/dates.ts';
-import { fold } from '../../../text/folding.ts';
-import { hasPhrase, wholeIn } from '../../../text/phrases/matcher.ts';
-import type { Span } from '../../../text/span.ts';
-import { overlaps } from '../../../text/span.ts';
+import type { ItemSegment, SectionSegment, Segmented } from '#extractors/outline/model.ts';
+import { itemWithout } from '#extractors/outline/sections/sections.ts';
+import type { FactContext } from '#extractors/parse/context.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
+import { historyIn } from '#extractors/parse/history/history.ts';
+import { ownRecommendation } from '#extractors/parse/statements/own-recommendations.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import type { Span } from '#extractors/text/span.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import { belowRecommendation } from './below-recommendations.ts';
 
 export interface Zones {

@@ -1,7 +1,7 @@
 // Entry point of the PDF writer process.
-import { MinutebookError } from '../../../errors.ts';
-import type { RemoteError } from '../../../processes/protocol.ts';
-import { serveSandboxed } from '../../../processes/sandbox/child.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { RemoteError } from '#pipeline/system/processes/protocol.ts';
+import { serveSandboxed } from '#pipeline/system/processes/sandbox/child.ts';
 import type {
   CompareRequest,
   InkRequest,

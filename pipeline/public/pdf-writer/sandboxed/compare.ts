@@ -3,8 +3,8 @@ import { hash } from 'node:crypto';
 import { createCanvas } from '@napi-rs/canvas';
 import type { PDFDocumentProxy, PDFPageProxy } from 'pdfjs-dist/legacy/build/pdf.mjs';
 import yauzl from 'yauzl';
-import { ocrLimits } from '../../../limits.ts';
-import { openDrawableFile } from '../../../ocr/render/pdf-drawing.ts';
+import { openDrawableFile } from '#pipeline/readers/ocr/render/pdf-drawing.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
 import type { CompareRequest } from '../messages.ts';
 
 /** Pixels of the longer side. On A4, a full stop covers several. */

@@ -10,7 +10,7 @@ import {
   type PDFPage,
   PDFRawStream,
 } from '@cantoo/pdf-lib';
-import { addCompressed, type PdfObjects } from '../../../pdf/writing/objects.ts';
+import { addCompressed, type PdfObjects } from '#pipeline/readers/pdf/writing/objects.ts';
 import type { ImagePage } from '../pdfa.ts';
 
 /** The page has something that PDF/A-2 forbids, or that is not known to be allowed. */

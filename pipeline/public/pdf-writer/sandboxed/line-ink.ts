@@ -2,7 +2,7 @@
 //
 //   Anders Holm      Peter Lund      Valdemar Kvist      ← ink
 //   Anders Holm Peter Lund Valdemar Kvist                ← layer: "Valdemar Kvist" lies on "Lund"
-import type { Ink } from '../../../ocr/preprocess/ink.ts';
+import type { Ink } from '#pipeline/readers/ocr/preprocess/ink.ts';
 import type { Quad, ScanLine } from '../messages.ts';
 
 /** Samples in the height of a line. All lengths here are in samples. */

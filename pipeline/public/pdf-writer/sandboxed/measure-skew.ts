@@ -1,12 +1,12 @@
 // Repeats the steps by which OCR deskewed a page, and returns its rotations.
-import { quarterTurn, turnedBox } from '../../../../extractors/layout/geometry/rotation.ts';
-import { ocrLimits } from '../../../limits.ts';
-import { slopesOf } from '../../../ocr/preprocess/orientation.ts';
-import { skewedHalves } from '../../../ocr/preprocess/spread-skew.ts';
-import { cleaned } from '../../../ocr/read-image.ts';
-import { pageImage } from '../../../ocr/render/page-image.ts';
-import { erased, pointOf, resolutionOf, turnedWithPage } from '../../../ocr/render/placed-image.ts';
-import { rendering } from '../../../ocr/thresholds.ts';
+import { quarterTurn, turnedBox } from '#extractors/layout/geometry/rotation.ts';
+import { slopesOf } from '#pipeline/readers/ocr/preprocess/orientation.ts';
+import { skewedHalves } from '#pipeline/readers/ocr/preprocess/spread-skew.ts';
+import { cleaned } from '#pipeline/readers/ocr/read-image.ts';
+import { pageImage } from '#pipeline/readers/ocr/render/page-image.ts';
+import { erased, pointOf, resolutionOf, turnedWithPage } from '#pipeline/readers/ocr/render/placed-image.ts';
+import { rendering } from '#pipeline/readers/ocr/thresholds.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
 import type { SkewedPart, SkewRequest } from '../messages.ts';
 import { drawableAt } from './render.ts';
 

@@ -1,9 +1,9 @@
 // Renders a page for a model that transcribes it. The images are drawn anew, so they carry no metadata of the scan.
 import { type Canvas, createCanvas } from '@napi-rs/canvas';
 import { AnnotationMode } from 'pdfjs-dist/legacy/build/pdf.mjs';
-import { inkLines, workingSide } from '../../../ocr/inspect/ink-lines.ts';
-import { greyOf, turned } from '../../../ocr/preprocess/grey-image.ts';
-import { scaled } from '../../../ocr/preprocess/resize.ts';
+import { inkLines, workingSide } from '#pipeline/readers/ocr/inspect/ink-lines.ts';
+import { greyOf, turned } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { scaled } from '#pipeline/readers/ocr/preprocess/resize.ts';
 import type { InkRequest, PageInk, ViewsRequest } from '../messages.ts';
 import { rendered } from './render.ts';
 

@@ -10,7 +10,7 @@ import {
   PDFObjectCopier,
   PDFPage,
 } from '@cantoo/pdf-lib';
-import { MinutebookError } from '../../../errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { SearchableRequest } from '../messages.ts';
 
 /** The meetings of a volume are cut from one parsed file. */

@@ -1,9 +1,9 @@
 // Renders a page of an original, and compresses it only after the redactions are in its pixels.
 import { type Canvas, createCanvas } from '@napi-rs/canvas';
 import { AnnotationMode } from 'pdfjs-dist/legacy/build/pdf.mjs';
-import { MinutebookError } from '../../../errors.ts';
-import { ocrLimits } from '../../../limits.ts';
-import { type DrawablePdf, openDrawableFile } from '../../../ocr/render/pdf-drawing.ts';
+import { type DrawablePdf, openDrawableFile } from '#pipeline/readers/ocr/render/pdf-drawing.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { ocrLimits } from '#pipeline/system/limits.ts';
 import type { EncodedImage, PageShape, RenderRequest } from '../messages.ts';
 import { compressed, renderDpi } from './compression.ts';
 import { redacted } from './painting.ts';

@@ -1,5 +1,5 @@
 // Decides from the pixels of a scan which of its areas are public text, and which are masked.
-import type { Ink } from '../../../ocr/preprocess/ink.ts';
+import type { Ink } from '#pipeline/readers/ocr/preprocess/ink.ts';
 import type { Quad, Scan, ScanLine } from '../messages.ts';
 import { clipped, height, LineInk, type Range, stepOver } from './line-ink.ts';
 

@@ -1,8 +1,8 @@
 // Reduces a scan to the ink that its public text accounts for.
 import { type Canvas, createCanvas, type SKRSContext2D } from '@napi-rs/canvas';
-import { normaliseBackground } from '../../../ocr/preprocess/background.ts';
-import { greyOf } from '../../../ocr/preprocess/grey-image.ts';
-import { type Ink, upTo } from '../../../ocr/preprocess/ink.ts';
+import { normaliseBackground } from '#pipeline/readers/ocr/preprocess/background.ts';
+import { greyOf } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { type Ink, upTo } from '#pipeline/readers/ocr/preprocess/ink.ts';
 import type { PageShape, Quad, Scan, ScanLine } from '../messages.ts';
 import { colours, fill, inPoints, medianColour, trace } from './painting.ts';
 import { scanAreas } from './scan-areas.ts';

@@ -13,10 +13,10 @@ import {
   PDFRawStream,
   PDFRef,
 } from '@cantoo/pdf-lib';
-import { type Bounds, boundsOf, intersection } from '../../../pdf/matrix.ts';
-import { pageFrame } from '../../../pdf/page/page-frame.ts';
-import { type GlyphlessFont, startFont } from '../../../pdf/writing/glyphless-font.ts';
-import { addCompressed, type PdfObjects } from '../../../pdf/writing/objects.ts';
+import { type Bounds, boundsOf, intersection } from '#pipeline/readers/pdf/matrix.ts';
+import { pageFrame } from '#pipeline/readers/pdf/page/page-frame.ts';
+import { type GlyphlessFont, startFont } from '#pipeline/readers/pdf/writing/glyphless-font.ts';
+import { addCompressed, type PdfObjects } from '#pipeline/readers/pdf/writing/objects.ts';
 import { addOutline, type LastEntry, type PageTarget } from '../bookmarks.ts';
 import { addPageImage } from '../image-object.ts';
 import { fontName, inverse, invisibleText } from '../invisible-text.ts';

@@ -1,6 +1,6 @@
 // Parses `s3://bucket/prefix`.
-import type { S3Service } from '../../../config/services.ts';
-import { MinutebookError } from '../../../errors.ts';
+import type { S3Service } from '#pipeline/system/config/services.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 
 export interface S3Address {
   readonly bucket: string;

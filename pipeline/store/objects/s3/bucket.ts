@@ -1,7 +1,7 @@
 // Lists and looks up objects without any permission on the bucket as a whole, so that keys limited to a prefix work.
 import type { BucketItem } from 'minio';
-import { MinutebookError } from '../../../errors.ts';
-import { errnoOf } from '../../../system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 import type { StoredObject } from '../store.ts';
 import type { S3Requests } from './requests.ts';
 

@@ -1,8 +1,8 @@
 // Streams an object, and continues where a connection broke off, as it does when the reader pauses for too long.
 import { type IncomingHttpHeaders, IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
-import { MinutebookError } from '../../../errors.ts';
-import { errnoOf } from '../../../system-errors.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf } from '#pipeline/system/system-errors.ts';
 import type { ByteRange } from '../store.ts';
 import { unlessMissing } from './bucket.ts';
 import type { S3Requests } from './requests.ts';

@@ -1,5 +1,5 @@
 // Keeps an endpoint working whose path the server does not use. Earlier releases ignored the path.
-import type { S3Service } from '../../../config/services.ts';
+import type { S3Service } from '#pipeline/system/config/services.ts';
 import { listObjects } from './bucket.ts';
 import { s3Limits } from './limits.ts';
 import { openRequests } from './requests.ts';

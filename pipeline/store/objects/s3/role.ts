@@ -1,8 +1,8 @@
 // Supplies the S3 client with the temporary credentials of an AWS role, and renews them before they expire.
 import { IamAwsProvider } from 'minio';
 import { Credentials } from 'minio/dist/esm/Credentials.mjs';
-import type { S3Role } from '../../../config/services.ts';
-import { MinutebookError } from '../../../errors.ts';
+import type { S3Role } from '#pipeline/system/config/services.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { s3Limits } from './limits.ts';
 
 interface Identity {

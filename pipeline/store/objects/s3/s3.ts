@@ -1,8 +1,8 @@
 // The store on any S3-compatible server.
 
-import type { S3Service } from '../../../config/services.ts';
-import { MinutebookError } from '../../../errors.ts';
-import { errnoOf, ignoreReadOnly, noConditionalWrites } from '../../../system-errors.ts';
+import type { S3Service } from '#pipeline/system/config/services.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { errnoOf, ignoreReadOnly, noConditionalWrites } from '#pipeline/system/system-errors.ts';
 import { checkKey } from '../keys.ts';
 import type { Store } from '../store.ts';
 import { type S3Address, s3AddressOf, withoutBucket } from './address.ts';

@@ -1,7 +1,7 @@
 // Works through ranked doubts and lists of documents. The confidences are scripted.
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
 import { axeFindings, goTo } from '../browser.ts';
 import { correct, openDocument, pagesShown, press, recordOf, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';

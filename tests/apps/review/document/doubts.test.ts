@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { doubtCount, doubtsFrom, doubtsOf, withoutOptional } from '../../../../apps/review/document/facts/doubts.ts';
-import { type Fact, factsOf } from '../../../../apps/review/document/facts/facts.ts';
-import { adviceAgainst } from '../../../../learning/profile/report-text.ts';
-import { attachment, decision, inventedRecord, item, on, person, vote } from '../../../catalogue/invented.ts';
+import { doubtCount, doubtsFrom, doubtsOf, withoutOptional } from '#apps/review/document/facts/doubts.ts';
+import { type Fact, factsOf } from '#apps/review/document/facts/facts.ts';
+import { adviceAgainst } from '#learning/profile/report-text.ts';
+import { attachment, decision, inventedRecord, item, on, person, vote } from '#tests/catalogue/invented.ts';
 
 const low = { confidence: 0.5 };
 const facts = factsOf(

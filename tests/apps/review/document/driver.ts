@@ -2,8 +2,8 @@
 import { hash } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 import type { Locator, Page } from 'playwright-core';
-import type { ReviewServer } from '../../../../apps/server/review.ts';
-import { type MinutesRecord, minutesRecord } from '../../../../schemas/record.ts';
+import type { ReviewServer } from '#apps/server/review.ts';
+import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
 
 type Api = Pick<ReviewServer, 'address' | 'key'>;
 

@@ -1,7 +1,7 @@
 // Reviews by exception, from the keyboard alone. The rules extract without the tagger, whose suggestions are scripted.
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import type { FactRole, FactValues, SuggestionList } from '../../../../schemas/edits/correction.ts';
+import type { FactRole, FactValues, SuggestionList } from '#schemas/edits/correction.ts';
 import { axeFindings, openTab } from '../browser.ts';
 import { correct, highlightedText, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { commandsFor } from '../../../../apps/review/document/commands/keys.ts';
+import { commandsFor } from '#apps/review/document/commands/keys.ts';
 
 /** Reviewers know these by heart. Keys may be added, but none of these may change its meaning. */
 const released = `

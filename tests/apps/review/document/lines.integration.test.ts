@@ -1,7 +1,7 @@
 import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { bookOf, meetingPage } from '../../../../fixtures/transcribed/book.ts';
-import { byModel } from '../../../pipeline/transcriptions/stored-book.ts';
+import { bookOf, meetingPage } from '#fixtures/transcribed/book.ts';
+import { byModel } from '#tests/pipeline/transcriptions/stored-book.ts';
 import { axeFindings, goTo } from '../browser.ts';
 import { correct, press, selectText } from './driver.ts';
 import { startSession } from './session.ts';

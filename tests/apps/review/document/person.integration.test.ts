@@ -1,10 +1,10 @@
 // Protects a person with one action, and looks for them in everything that the website holds.
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { emptyFolder, removeFolders } from '../../../exports/exporting.ts';
-import { ocrText, pdftotext, rawText } from '../../../exports/pdf/reading.ts';
-import { everyText, filesOf } from '../../../exports/site/publishing.ts';
-import { minutebook } from '../../command.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { emptyFolder, removeFolders } from '#tests/exports/exporting.ts';
+import { ocrText, pdftotext, rawText } from '#tests/exports/pdf/reading.ts';
+import { everyText, filesOf } from '#tests/exports/site/publishing.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from '../browser.ts';
 import { correct, openDocument, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { misreadPdf } from '../../../../fixtures/misread.ts';
+import { misreadPdf } from '#fixtures/misread.ts';
 import { axeFindings } from '../browser.ts';
 import { correct, openDocument, press, selectText, upload } from './driver.ts';
 import { startSession } from './session.ts';

@@ -1,7 +1,7 @@
 // Prepares documents for publication from the keyboard: masks, suggested masks, the public view and clearance.
 import { expect, it } from 'vitest';
-import { content, onePage } from '../../../../fixtures/hostile/raw-pdf.ts';
-import { linesAt, wholePage } from '../../../pipeline/ocr/pictured.ts';
+import { content, onePage } from '#fixtures/hostile/raw-pdf.ts';
+import { linesAt, wholePage } from '#tests/pipeline/ocr/pictured.ts';
 import { axeFindings, goTo } from '../browser.ts';
 import { correct, highlightedText, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
 import { textPdf } from './pdfs.ts';

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { disputedMinutes, disputing } from '../../../assist/disputed.ts';
-import { completion, startScriptedModel } from '../../../servers/model.ts';
-import { cliFor, newFolder } from '../../../upgrade/frozen-store.ts';
+import { disputedMinutes, disputing } from '#tests/assist/disputed.ts';
+import { completion, startScriptedModel } from '#tests/servers/model.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from '../browser.ts';
 import { correct, openDocument, recordOf } from './driver.ts';
 import { textPdf } from './pdfs.ts';

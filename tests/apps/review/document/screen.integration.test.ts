@@ -1,11 +1,11 @@
 // Operates the review screen with the mouse, and with the keys of the buttons that it no longer shows.
 import { degrees, PDFDocument } from '@cantoo/pdf-lib';
 import { describe, expect, it } from 'vitest';
-import { correctionLog } from '../../../../extractors/annotators/corrections/log.ts';
-import { readInputs } from '../../../../pipeline/store/edits/repository.ts';
-import { openFolderStore } from '../../../../pipeline/store/objects/folder.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
-import { turnedHandwriting } from '../../../pipeline/ocr/old-pages.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
+import { turnedHandwriting } from '#tests/pipeline/ocr/old-pages.ts';
 import { axeFindings } from '../browser.ts';
 import { correct, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
 import { clubMinutes, textPdf } from './pdfs.ts';

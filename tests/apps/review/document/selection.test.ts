@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { factsOf, needsCheck } from '../../../../apps/review/document/facts/facts.ts';
-import { linkTarget, linkTo } from '../../../../apps/review/document/links.ts';
+import { factsOf, needsCheck } from '#apps/review/document/facts/facts.ts';
+import { linkTarget, linkTo } from '#apps/review/document/links.ts';
 import {
   extended,
   indexedText,
@@ -9,9 +9,9 @@ import {
   selectionOf,
   spanOf,
   unitAt,
-} from '../../../../apps/review/document/pages/selection.ts';
-import { extractPages } from '../../../../pipeline/workers/extract-pages.ts';
-import { documentOf } from '../../../extractors/typeset.ts';
+} from '#apps/review/document/pages/selection.ts';
+import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 describe('selecting text', () => {
   // Printed as "One two three / four five. Six sev-" on page 1, and "en / Eight nine" on page 2.

@@ -4,8 +4,8 @@ import os from 'node:os';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll } from 'vitest';
-import { type ReviewServer, serveReview } from '../../../../apps/server/review.ts';
-import { defaultConfiguration } from '../../../../pipeline/config/configuration.ts';
+import { type ReviewServer, serveReview } from '#apps/server/review.ts';
+import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 import { launchBrowser, openTab } from '../browser.ts';
 
 /** The store is empty, and the server extracts with the rules alone. Everything closes after the file's last test. */

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { factsOf, needsCheck } from '../../../../apps/review/document/facts/facts.ts';
-import { withGaps } from '../../../../apps/review/document/facts/gaps.ts';
-import { issueAdvice } from '../../../../apps/review/document/messages/issue-advice.ts';
-import { indexedText } from '../../../../apps/review/document/pages/selection.ts';
-import { countActions } from '../../../../bench/review/reviewer.ts';
-import { tasksOf } from '../../../../bench/review/tasks.ts';
-import { suggestionsOf } from '../../../../extractors/explain/suggestions.ts';
-import type { Candidate } from '../../../../extractors/tagger/decode/candidates.ts';
-import { attributes, type Role } from '../../../../extractors/tagger/labels.ts';
-import { goldOf } from '../../../../pipeline/review/corrections/gold.ts';
-import { extractPagesWithoutTagger, extractRuleFacts } from '../../../../pipeline/workers/extract-pages.ts';
-import { issueCode } from '../../../../schemas/codes.ts';
-import type { CorrectionState } from '../../../../schemas/edits/correction.ts';
-import { documentOf } from '../../../extractors/typeset.ts';
+import { factsOf, needsCheck } from '#apps/review/document/facts/facts.ts';
+import { withGaps } from '#apps/review/document/facts/gaps.ts';
+import { issueAdvice } from '#apps/review/document/messages/issue-advice.ts';
+import { indexedText } from '#apps/review/document/pages/selection.ts';
+import { countActions } from '#bench/review/reviewer.ts';
+import { tasksOf } from '#bench/review/tasks.ts';
+import { suggestionsOf } from '#extractors/explain/suggestions.ts';
+import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
+import { attributes, type Role } from '#extractors/tagger/labels.ts';
+import { goldOf } from '#pipeline/jobs/review/corrections/gold.ts';
+import { extractPagesWithoutTagger, extractRuleFacts } from '#pipeline/jobs/workers/extract-pages.ts';
+import { issueCode } from '#schemas/codes.ts';
+import type { CorrectionState } from '#schemas/edits/correction.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 
 const pages = documentOf(
   [

@@ -1,7 +1,7 @@
 // Publishes a store, and kills itself before the first write that matches a pattern.
-import { publishSite } from '../../../../exports/site/publish.ts';
-import { openFolderStore } from '../../../../pipeline/store/objects/folder.ts';
-import { assumeProtected } from '../../../protected.ts';
+import { publishSite } from '#exports/site/publish.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { assumeProtected } from '#tests/protected.ts';
 import { beforeEachWrite } from '../faults.ts';
 
 const [address = '', out = '', pattern = ''] = process.argv.slice(2);

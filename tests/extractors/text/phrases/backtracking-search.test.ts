@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { backtrackingSearch } from '../../../../extractors/text/phrases/backtracking-search.ts';
-import { RegExpSearch } from '../../../../extractors/text/phrases/regexp-search.ts';
-import type { PhraseSearch } from '../../../../extractors/text/phrases/search.ts';
+import { backtrackingSearch } from '#extractors/text/phrases/backtracking-search.ts';
+import { RegExpSearch } from '#extractors/text/phrases/regexp-search.ts';
+import type { PhraseSearch } from '#extractors/text/phrases/search.ts';
 
 const words = ['a', 'ab', 'mr', 'board', 'adopté', 'votación', '4', ':', '.', '-'];
 

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { lexicons } from '../../../../extractors/languages/languages.ts';
-import { fold } from '../../../../extractors/text/folding.ts';
-import { keywordSearch } from '../../../../extractors/text/phrases/keyword-search.ts';
-import { Phrase } from '../../../../extractors/text/phrases/phrase.ts';
-import { openingKeysOf } from '../../../../extractors/text/phrases/phrase-keys.ts';
-import { phrasePattern } from '../../../../extractors/text/phrases/syntax.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { keywordSearch } from '#extractors/text/phrases/keyword-search.ts';
+import { Phrase } from '#extractors/text/phrases/phrase.ts';
+import { openingKeysOf } from '#extractors/text/phrases/phrase-keys.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
 
 const pieces = ['board', 'rådet', 'byrådet', 'adopté', 'adopte', 'approved', 'in', 'into', 'nej', 'nejd', 'e', 'cafés'];
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { lexicons } from '../../../../extractors/languages/languages.ts';
-import { hasPhrase, listMatcher, phraseMatcher } from '../../../../extractors/text/phrases/matcher.ts';
-import { requiredKeysOf } from '../../../../extractors/text/phrases/phrase-keys.ts';
-import { hasKey, keyNumber, wordKeys } from '../../../../extractors/text/phrases/word-keys.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { hasPhrase, listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { requiredKeysOf } from '#extractors/text/phrases/phrase-keys.ts';
+import { hasKey, keyNumber, wordKeys } from '#extractors/text/phrases/word-keys.ts';
 
 describe('required keys, the rarest first', () => {
   it.each([

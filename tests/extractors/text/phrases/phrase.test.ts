@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Language } from '../../../../extractors/languages/language.ts';
-import { lexicons } from '../../../../extractors/languages/languages.ts';
-import { fold } from '../../../../extractors/text/folding.ts';
-import { literalSearch } from '../../../../extractors/text/phrases/literal-search.ts';
-import { findPhrases, listMatcher } from '../../../../extractors/text/phrases/matcher.ts';
-import { Phrase } from '../../../../extractors/text/phrases/phrase.ts';
-import { phrasePattern } from '../../../../extractors/text/phrases/syntax.ts';
+import type { Language } from '#extractors/languages/language.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { literalSearch } from '#extractors/text/phrases/literal-search.ts';
+import { findPhrases, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { Phrase } from '#extractors/text/phrases/phrase.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
 
 const found = (phrase: string, text: string): string[] =>
   findPhrases(listMatcher([phrase]), fold(text)).map(({ start, end }) => text.slice(start, end));

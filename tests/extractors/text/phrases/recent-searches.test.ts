@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { findPhrases, hasPhrase, listMatcher } from '../../../../extractors/text/phrases/matcher.ts';
-import { noKeys } from '../../../../extractors/text/phrases/word-keys.ts';
+import { findPhrases, hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { noKeys } from '#extractors/text/phrases/word-keys.ts';
 
 const largeMatcher = (phrase: string) => listMatcher([phrase, ...Array.from({ length: 60 }, (_, i) => `item ${i}`)]);
 

@@ -1,16 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fold } from '../../../../extractors/text/folding.ts';
-import { hashOf } from '../../../../extractors/text/integer-index.ts';
-import {
-  findPhrases,
-  listMatcher,
-  phraseMatcher,
-  startsWithPhrase,
-} from '../../../../extractors/text/phrases/matcher.ts';
-import { requiredKeysOf } from '../../../../extractors/text/phrases/phrase-keys.ts';
-import { phrasePattern } from '../../../../extractors/text/phrases/syntax.ts';
-import { hasKey, keyNumber, wordKeys, wordKeysWithin } from '../../../../extractors/text/phrases/word-keys.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hashOf } from '#extractors/text/integer-index.ts';
+import { findPhrases, listMatcher, phraseMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import { requiredKeysOf } from '#extractors/text/phrases/phrase-keys.ts';
+import { phrasePattern } from '#extractors/text/phrases/syntax.ts';
+import { hasKey, keyNumber, wordKeys, wordKeysWithin } from '#extractors/text/phrases/word-keys.ts';
 
 const pieces = ['board', 'udvalg', 'udvalget', 'byrådet', 'råd', 'adopté', 'approved', 'in', 'the', 'e', 'report', '4'];
 const separators = [' ', ' ', '  ', ', ', '. ', '-', '• ', '* ', ':', '\n', '(', ')'];

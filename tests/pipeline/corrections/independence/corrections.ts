@@ -1,9 +1,9 @@
 // Lists the corrections that a user can make of a record, each with the statements that depend on it.
-import { firstOffset, hull } from '../../../../extractors/annotations/spans.ts';
-import { secondaryFacts } from '../../../../extractors/assemble/secondary-facts.ts';
-import { mainFields } from '../../../../schemas/confirmation.ts';
-import type { Edit, FactValues } from '../../../../schemas/edits/correction.ts';
-import type { Attendance, Decision, Item, MinutesRecord, Vote } from '../../../../schemas/record.ts';
+import { firstOffset, hull } from '#extractors/annotations/spans.ts';
+import { secondaryFacts } from '#extractors/assemble/secondary-facts.ts';
+import { mainFields } from '#schemas/confirmation.ts';
+import type { Edit, FactValues } from '#schemas/edits/correction.ts';
+import type { Attendance, Decision, Item, MinutesRecord, Vote } from '#schemas/record.ts';
 import { nameOf, type Statement } from './statements.ts';
 
 type Test = (statement: Statement) => boolean;

@@ -1,14 +1,14 @@
 // Property: one correction leaves every fact, confidence and warning that does not depend on it as it was.
 // Set FUZZ_SEED for other corrections, or FUZZ_CASES=1000 for all.
 import { expect, it } from 'vitest';
-import { annotateFound, annotateInputs } from '../../../../extractors/annotators/annotators.ts';
-import { assemble } from '../../../../extractors/assemble/assemble.ts';
-import { validate } from '../../../../extractors/validation/validate.ts';
-import { chanceOf } from '../../../../fixtures/chance.ts';
-import { anchorEdits } from '../../../../pipeline/review/corrections/changes.ts';
-import { extractWithCandidates } from '../../../../pipeline/workers/extract-pages.ts';
-import { type Edit, latestCorrectionVersion } from '../../../../schemas/edits/correction.ts';
-import { documentOf } from '../../../extractors/typeset.ts';
+import { annotateFound, annotateInputs } from '#extractors/annotators/annotators.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { validate } from '#extractors/validation/validate.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractWithCandidates } from '#pipeline/jobs/workers/extract-pages.ts';
+import { type Edit, latestCorrectionVersion } from '#schemas/edits/correction.ts';
+import { documentOf } from '#tests/extractors/typeset.ts';
 import { correctionsOf } from './corrections.ts';
 import { type Sample, samples } from './minutes.ts';
 import { differences } from './statements.ts';

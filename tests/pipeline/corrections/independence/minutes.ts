@@ -1,5 +1,5 @@
 // Minutes with every kind of fact. Some are read as scans, so that their facts have warnings.
-import type { Box, PageModel } from '../../../../schemas/pages.ts';
+import type { Box, PageModel } from '#schemas/pages.ts';
 import { readAs } from '../meeting.ts';
 
 /** OCR is unsure of every figure, and has left ink unread beside each line that ends a sentence. */

@@ -1,7 +1,7 @@
 // Divides a record into single statements that can be compared, whichever ids its facts have.
-import { firstOffset } from '../../../../extractors/annotations/spans.ts';
-import type { Evidence } from '../../../../schemas/evidence.ts';
-import type { MinutesRecord } from '../../../../schemas/record.ts';
+import { firstOffset } from '#extractors/annotations/spans.ts';
+import type { Evidence } from '#schemas/evidence.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 
 export interface Statement {
   /** The name of the list that holds the fact, such as `decisions`, or else `meeting` or `record`. */

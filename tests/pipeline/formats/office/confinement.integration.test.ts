@@ -9,10 +9,10 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { unzipSync } from 'fflate';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { convertToDocx } from '../../../../pipeline/formats/office/libreoffice.ts';
-import { preparedRtf } from '../../../../pipeline/formats/sandboxed/office/rich-text.ts';
-import { describeSandbox } from '../../../../pipeline/processes/sandbox/sandbox.ts';
-import { isRunning } from '../../../../pipeline/temporary-folders.ts';
+import { convertToDocx } from '#pipeline/readers/formats/office/libreoffice.ts';
+import { preparedRtf } from '#pipeline/readers/formats/sandboxed/office/rich-text.ts';
+import { describeSandbox } from '#pipeline/system/processes/sandbox/sandbox.ts';
+import { isRunning } from '#pipeline/system/temporary-folders.ts';
 import { folderWith, image } from '../folder.ts';
 import { odt } from './samples.ts';
 

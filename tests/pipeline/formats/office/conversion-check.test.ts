@@ -1,9 +1,9 @@
 // Checks a conversion against the text of its original.
 import { expect, it } from 'vitest';
-import { binaryWordRuns } from '../../../../pipeline/formats/sandboxed/office/binary-word-runs.ts';
-import { lostWords, mayShowConcealed } from '../../../../pipeline/formats/sandboxed/office/conversion-check.ts';
-import { withOriginal } from '../../../../pipeline/formats/sandboxed/office/conversion-notes.ts';
-import { richTextRuns } from '../../../../pipeline/formats/sandboxed/office/rich-text-runs.ts';
+import { binaryWordRuns } from '#pipeline/readers/formats/sandboxed/office/binary-word-runs.ts';
+import { lostWords, mayShowConcealed } from '#pipeline/readers/formats/sandboxed/office/conversion-check.ts';
+import { withOriginal } from '#pipeline/readers/formats/sandboxed/office/conversion-notes.ts';
+import { richTextRuns } from '#pipeline/readers/formats/sandboxed/office/rich-text-runs.ts';
 import { docx, inList, paragraph } from '../documents.ts';
 import { hiddenFieldDoc, markedWords, rtf, rtfBox, rtfGroup, sample } from './samples.ts';
 

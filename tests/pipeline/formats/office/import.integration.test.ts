@@ -2,12 +2,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { zipSync } from 'fflate';
 import { expect, it, onTestFinished } from 'vitest';
-import { conversionDoubt } from '../../../../pipeline/formats/sandboxed/formatted/model.ts';
-import { openFolderStore } from '../../../../pipeline/store/objects/folder.ts';
-import { inNewProcess, minutebook } from '../../../apps/command.ts';
-import { form, openSite } from '../../../apps/server/site.ts';
-import { cliFor, newFolder } from '../../../upgrade/frozen-store.ts';
-import { meetingsIn } from '../../volumes/samples.ts';
+import { conversionDoubt } from '#pipeline/readers/formats/sandboxed/formatted/model.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { inNewProcess, minutebook } from '#tests/apps/command.ts';
+import { form, openSite } from '#tests/apps/server/site.ts';
+import { meetingsIn } from '#tests/pipeline/volumes/samples.ts';
+import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { folderWith } from '../folder.ts';
 import {
   hiddenFieldDoc,

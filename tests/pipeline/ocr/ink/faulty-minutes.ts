@@ -1,10 +1,10 @@
 // Draws one page of invented minutes in which a "not" or a sum is easily lost.
 import path from 'node:path';
 import { createCanvas, GlobalFonts, type SKRSContext2D } from '@napi-rs/canvas';
-import { chanceOf } from '../../../../fixtures/chance.ts';
-import { scanPdf } from '../../../../fixtures/degraded/scan.ts';
-import { scanned } from '../../../../fixtures/degraded/scanner.ts';
-import { packageRoot } from '../../../../pipeline/config/installation.ts';
+import { chanceOf } from '#fixtures/chance.ts';
+import { scanPdf } from '#fixtures/degraded/scan.ts';
+import { scanned } from '#fixtures/degraded/scanner.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
 
 const lines = [
   'Oakmere Parish Council',

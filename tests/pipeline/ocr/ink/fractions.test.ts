@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { mayBeFraction } from '../../../../pipeline/ocr/ink/fractions.ts';
-import { blobsOf, boundsAround } from '../../../../pipeline/ocr/preprocess/blobs.ts';
-import { inkOf } from '../../../../pipeline/ocr/preprocess/ink.ts';
+import { mayBeFraction } from '#pipeline/readers/ocr/ink/fractions.ts';
+import { blobsOf, boundsAround } from '#pipeline/readers/ocr/preprocess/blobs.ts';
+import { inkOf } from '#pipeline/readers/ocr/preprocess/ink.ts';
 import { typewritten } from '../typescripts.ts';
 
 it.each(['4%', '9%', '25%', '4½', '9½', '7¼', '18¾'])(

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { minutesRecord } from '../../../../schemas/record.ts';
-import { minutebook } from '../../../apps/command.ts';
-import { newFolder } from '../../../upgrade/frozen-store.ts';
+import { minutesRecord } from '#schemas/record.ts';
+import { minutebook } from '#tests/apps/command.ts';
+import { newFolder } from '#tests/upgrade/frozen-store.ts';
 import { testModels } from '../paddle/test-models.ts';
 import { type Fault, faults, faultyMinutes } from './faulty-minutes.ts';
 

@@ -1,6 +1,6 @@
 // The characters of the paddle engine.
 import { expect, it } from 'vitest';
-import { alphabetOf, charactersInYaml } from '../../../../pipeline/ocr/engine/paddle/alphabet.ts';
+import { alphabetOf, charactersInYaml } from '#pipeline/readers/ocr/engine/paddle/alphabet.ts';
 
 it('keeps Latin characters, reads full-width punctuation as Latin, and leaves out the rest', () => {
   expect(alphabetOf([',', 'Ø', '一', '，', 'ß', 'д'])).toEqual({

@@ -3,15 +3,11 @@ import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { buildWith } from '../../../../pipeline/config/current-build.ts';
-import {
-  hasPaddleModels,
-  modelsFolder,
-  requirePaddleModels,
-} from '../../../../pipeline/config/ocr-models/installed.ts';
-import { resolveConfiguration } from '../../../../pipeline/config/options.ts';
-import { downloadModels } from '../../../../sources/ocr-models.ts';
-import { scratchFolder } from '../../../scratch.ts';
+import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { hasPaddleModels, modelsFolder, requirePaddleModels } from '#pipeline/system/config/ocr-models/installed.ts';
+import { resolveConfiguration } from '#pipeline/system/config/options.ts';
+import { downloadModels } from '#sources/ocr-models.ts';
+import { scratchFolder } from '#tests/scratch.ts';
 import { startHub } from './mock-hub.ts';
 
 let folder: string;

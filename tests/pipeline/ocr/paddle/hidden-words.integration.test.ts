@@ -1,7 +1,7 @@
 import { loadImage } from '@napi-rs/canvas';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { openOcrPool } from '../../../../pipeline/ocr/pool.ts';
-import { type GreyImage, greyOf, turned } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
+import { openOcrPool } from '#pipeline/readers/ocr/pool.ts';
+import { type GreyImage, greyOf, turned } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
 import { coveredScan, tape } from '../covered-scans.ts';
 import { worn } from '../old-pages.ts';
 import { marked, type Stroke, typescripts, typewritten } from '../typescripts.ts';

@@ -1,6 +1,6 @@
 // PP-OCR reads clean scans in common office fonts, and keeps their spaces.
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { openOcrPool } from '../../../../pipeline/ocr/pool.ts';
+import { openOcrPool } from '#pipeline/readers/ocr/pool.ts';
 import { officeFonts, officeMinutes, officePage, type Typesetting } from './office-pages.ts';
 import { scanOf } from './scan-file.ts';
 import { testModels } from './test-models.ts';

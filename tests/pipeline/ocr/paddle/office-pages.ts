@@ -1,7 +1,7 @@
 // Draws clean scans of pages that a word processor has set, in the fonts that `.ci/servers office-fonts` installs.
 import path from 'node:path';
 import { createCanvas, GlobalFonts } from '@napi-rs/canvas';
-import type { GreyImage } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
+import type { GreyImage } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
 
 /** Free fonts, with the office font that each replaces or resembles, and the file of its light face if it has one. */
 export const officeFonts = {

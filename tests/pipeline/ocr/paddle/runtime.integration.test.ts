@@ -3,10 +3,10 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { packageRoot } from '../../../../pipeline/config/installation.ts';
-import { requirePaddleModels } from '../../../../pipeline/config/ocr-models/installed.ts';
-import { noTelemetry } from '../../../../pipeline/ocr/engine/paddle/runtime.ts';
-import { scratchFolder } from '../../../scratch.ts';
+import { noTelemetry } from '#pipeline/readers/ocr/engine/paddle/runtime.ts';
+import { packageRoot } from '#pipeline/system/config/installation.ts';
+import { requirePaddleModels } from '#pipeline/system/config/ocr-models/installed.ts';
+import { scratchFolder } from '#tests/scratch.ts';
 import { testModels } from './test-models.ts';
 
 /** Without a network, so that the run with telemetry sends nothing either. */

@@ -1,8 +1,8 @@
 // Saves the image of a page as a PDF.
 import fs from 'node:fs';
 import path from 'node:path';
-import type { GreyImage } from '../../../../pipeline/ocr/preprocess/grey-image.ts';
-import { scratchFolder } from '../../../scratch.ts';
+import type { GreyImage } from '#pipeline/readers/ocr/preprocess/grey-image.ts';
+import { scratchFolder } from '#tests/scratch.ts';
 import { withImage } from '../pictured.ts';
 import { sheet } from '../typescripts.ts';
 

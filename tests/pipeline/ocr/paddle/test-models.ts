@@ -1,7 +1,7 @@
 // Finds the OCR models that `.ci/servers` installs.
 import fs from 'node:fs';
 import path from 'node:path';
-import { toolFolder } from '../../../servers/program.ts';
+import { toolFolder } from '#tests/servers/program.ts';
 
 const folder = process.env.MINUTEBOOK_TEST_MODELS || path.join(toolFolder, 'ocr-models');
 

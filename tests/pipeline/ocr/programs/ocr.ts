@@ -1,8 +1,8 @@
 // An OCR process that does what the name of its document says on page 2. The word that it reads is its process id.
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { OcrRequest } from '../../../../pipeline/ocr/request.ts';
-import { serveSandboxed } from '../../../../pipeline/processes/sandbox/child.ts';
+import type { OcrRequest } from '#pipeline/readers/ocr/request.ts';
+import { serveSandboxed } from '#pipeline/system/processes/sandbox/child.ts';
 
 async function read({ path: file, page, languages }: OcrRequest): Promise<object> {
   const name = page === 2 && path.parse(file).name;

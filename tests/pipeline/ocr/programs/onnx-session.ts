@@ -1,7 +1,7 @@
 // Runs the OCR model that its first argument names, and prints the runtime. With `bare`, it bypasses minutebook.
 import fs from 'node:fs';
-import { openNetwork } from '../../../../pipeline/ocr/engine/paddle/network.ts';
-import { loadRuntime } from '../../../../pipeline/ocr/engine/paddle/runtime.ts';
+import { openNetwork } from '#pipeline/readers/ocr/engine/paddle/network.ts';
+import { loadRuntime } from '#pipeline/readers/ocr/engine/paddle/runtime.ts';
 
 const [model = '', mode] = process.argv.slice(2);
 if (mode === 'bare') await (await import('onnxruntime-node')).default.InferenceSession.create(model);

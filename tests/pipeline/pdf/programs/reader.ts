@@ -1,9 +1,9 @@
 // A PDF reader that does what the name of its document says. The title that it reports is its process id.
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { faultOf } from '../../../../pipeline/faults.ts';
-import type { CallContext } from '../../../../pipeline/processes/protocol.ts';
-import { serveSandboxed } from '../../../../pipeline/processes/sandbox/child.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
+import { serveSandboxed } from '#pipeline/system/processes/sandbox/child.ts';
 
 function page(number: number): object {
   const size = { width: 595, height: 842, rotation: 0 };

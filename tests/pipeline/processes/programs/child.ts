@@ -3,12 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import os from 'node:os';
-import { MinutebookError } from '../../../../pipeline/errors.ts';
-import { faultOf } from '../../../../pipeline/faults.ts';
-import { serve } from '../../../../pipeline/processes/child.ts';
-import type { CallContext } from '../../../../pipeline/processes/protocol.ts';
-import { serveSandboxed } from '../../../../pipeline/processes/sandbox/child.ts';
-import type { ErrorCode } from '../../../../schemas/failure.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { faultOf } from '#pipeline/system/faults.ts';
+import { serve } from '#pipeline/system/processes/child.ts';
+import type { CallContext } from '#pipeline/system/processes/protocol.ts';
+import { serveSandboxed } from '#pipeline/system/processes/sandbox/child.ts';
+import type { ErrorCode } from '#schemas/failure.ts';
 
 type Context = CallContext<unknown>;
 

@@ -1,7 +1,7 @@
 // Makes one call to a child, and prints the child's process id. It never closes the child.
-import { forkChild } from '../../../../pipeline/processes/parent.ts';
-import { describeSandbox } from '../../../../pipeline/processes/sandbox/sandbox.ts';
-import { startSandboxed } from '../../../../pipeline/processes/sandbox/transport.ts';
+import { forkChild } from '#pipeline/system/processes/parent.ts';
+import { describeSandbox } from '#pipeline/system/processes/sandbox/sandbox.ts';
+import { startSandboxed } from '#pipeline/system/processes/sandbox/transport.ts';
 
 const { method, program, args, sandboxed } = JSON.parse(process.argv[2] ?? '');
 const exitError = () => new Error('The child exited.');

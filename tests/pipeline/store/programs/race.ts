@@ -1,5 +1,5 @@
 // Races three writers for each of many keys, and prints the key and content of every write that won.
-import { openFolderStore } from '../../../../pipeline/store/objects/folder.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 
 const [root = '', count = ''] = process.argv.slice(2);
 const store = await openFolderStore(root, { create: true });

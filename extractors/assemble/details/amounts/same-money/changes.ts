@@ -3,7 +3,7 @@
 //   Approved change order 2 for $6,000, for a revised contract amount of $96,000.
 //                               ^^^^^^
 
-import { detailWords, hasCue } from '../../words.ts';
+import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
 import { isContingency } from '../doubts.ts';
 import { ownSpans, ownTextUpTo, type Reading } from '../owners.ts';
 import { doubted, isPossible, type Sum } from '../states.ts';

@@ -1,11 +1,11 @@
 // Has `compare` judge the sums of one decision, and gives them the states that follow from its verdict.
-import { sharedLength } from '../../../../annotations/spans.ts';
-import type { Segmented } from '../../../../outline/model.ts';
-import { type Span, sliceOf } from '../../../../text/span.ts';
-import { bareClaim, type Claim, type Trait, type Words } from '../../../same/claim.ts';
-import { type Comparison, compare } from '../../../same/compare.ts';
-import type { Tie } from '../../../same/pair.ts';
-import { contentOf, purposeOf, tokensOf } from '../../../same/words.ts';
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import { bareClaim, type Claim, type Trait, type Words } from '#extractors/assemble/same/claim.ts';
+import { type Comparison, compare } from '#extractors/assemble/same/compare.ts';
+import type { Tie } from '#extractors/assemble/same/pair.ts';
+import { contentOf, purposeOf, tokensOf } from '#extractors/assemble/same/words.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { covered, doubted, type Sum } from '../states.ts';
 import type { PrintedSum } from '../sums.ts';
 

@@ -1,7 +1,8 @@
 // Pairs the cells of a table row with the one that is paid.
-import type { Segmented } from '../../../../outline/model.ts';
-import { maxWithTax } from '../../../same/in-decision.ts';
-import { detailWords, hasCue } from '../../words.ts';
+
+import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import { maxWithTax } from '#extractors/assemble/same/in-decision.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
 import { tolerance, totalOf } from '../arithmetic.ts';
 import { isListed } from '../lists.ts';
 import type { Reading } from '../owners.ts';

@@ -1,9 +1,10 @@
 // Pairs the sums of a paragraph that may be a whole and its parts, two mentions, or a price with and without tax.
-import { type Span, sliceOf } from '../../../../text/span.ts';
-import type { Claim } from '../../../same/claim.ts';
-import { compare } from '../../../same/compare.ts';
-import type { Tie } from '../../../same/pair.ts';
-import { cuesIn, detailWords, hasCue } from '../../words.ts';
+
+import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import type { Claim } from '#extractors/assemble/same/claim.ts';
+import { compare } from '#extractors/assemble/same/compare.ts';
+import type { Tie } from '#extractors/assemble/same/pair.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { labelReach, partsOf } from '../arithmetic.ts';
 import { isListed } from '../lists.ts';
 import type { Reading } from '../owners.ts';

@@ -1,13 +1,13 @@
 // Pairs the counted sums of a decision with others that may answer the same "how much?".
-import { sharedLength } from '../../../../annotations/spans.ts';
-import { moneyIn } from '../../../../parse/amounts/amounts.ts';
-import { rankNamedIn } from '../../../../parse/decisions/main-motions.ts';
-import { outcomeIn } from '../../../../parse/decisions/outcome.ts';
-import { type Span, sliceOf } from '../../../../text/span.ts';
-import type { Claim } from '../../../same/claim.ts';
-import { namesGrants, wordsOfName } from '../../payees/mentions.ts';
-import { sentencesOf } from '../../place.ts';
-import { detailWords, hasCue } from '../../words.ts';
+import { sharedLength } from '#extractors/annotations/spans.ts';
+import { namesGrants, wordsOfName } from '#extractors/assemble/details/payees/mentions.ts';
+import { sentencesOf } from '#extractors/assemble/details/place.ts';
+import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import type { Claim } from '#extractors/assemble/same/claim.ts';
+import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
+import { rankNamedIn } from '#extractors/parse/decisions/main-motions.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { totalOf } from '../arithmetic.ts';
 import { isListed } from '../lists.ts';
 import type { Reading } from '../owners.ts';

@@ -1,10 +1,10 @@
 // Pairs a sum with the sums above or below it, of which it may be the total.
-import { byStart, hull, sharedLength } from '../../../../annotations/spans.ts';
-import type { Segmented } from '../../../../outline/model.ts';
-import { type Span, sliceOf } from '../../../../text/span.ts';
-import type { Trait } from '../../../same/claim.ts';
-import type { Comparison } from '../../../same/compare.ts';
-import { detailWords, hasCue } from '../../words.ts';
+import { byStart, hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import type { Trait } from '#extractors/assemble/same/claim.ts';
+import type { Comparison } from '#extractors/assemble/same/compare.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { labelReach, partsOf, totalOf } from '../arithmetic.ts';
 import { isListed, tablesAmong } from '../lists.ts';
 import type { Reading } from '../owners.ts';
