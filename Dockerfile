@@ -5,12 +5,13 @@
 #
 # With --build-arg LIBREOFFICE=yes, it also reads .doc, .rtf and .odt files. See SECURITY.md.
 #
-# A test keeps the Node.js version equal to the one in package.json.
+# A test keeps the Node.js version equal to the ZIP file's.
 FROM node:26.15.1-bookworm-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json tsconfig.json ./
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY index.ts ./
+COPY bin ./bin
 COPY scripts ./scripts
 COPY schemas ./schemas
 COPY models ./models
@@ -25,12 +26,11 @@ COPY learning ./learning
 COPY assist ./assist
 COPY operations ./operations
 COPY apps ./apps
-# The image has the right Node.js already, so the package's own copy goes.
 # The native ONNX Runtime is kept, without the libraries of other systems.
 RUN node scripts/bundle.ts && mv node_modules/onnxruntime-node /tmp/ \
   && rm -rf /tmp/onnxruntime-node/bin/*/darwin /tmp/onnxruntime-node/bin/*/win32 \
   && npm prune --omit=dev --ignore-scripts --no-audit --no-fund \
-  && rm -rf node_modules/node-linux-* node_modules/.bin/node node_modules/onnxruntime-node \
+  && rm -rf node_modules/onnxruntime-node \
   && mv /tmp/onnxruntime-node node_modules/
 
 FROM node:26.15.1-bookworm-slim

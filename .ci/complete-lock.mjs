@@ -29,9 +29,7 @@ function platformOf(name) {
 for (const { dev, optionalDependencies = {} } of Object.values(lock.packages)) {
   for (const [name, version] of Object.entries(optionalDependencies)) {
     const { cpu, libc, os } = platformOf(name);
-    // npm scripts run on the package's own Node.js only if npm links it.
-    const bin = name.startsWith('node-') && os ? { node: os[0] === 'win32' ? 'bin/node.exe' : 'bin/node' } : undefined;
-    lock.packages[`node_modules/${name}`] ??= { version, bin, cpu, dev, libc, optional: true, os };
+    lock.packages[`node_modules/${name}`] ??= { version, cpu, dev, libc, optional: true, os };
   }
 }
 lock.packages = Object.fromEntries(

@@ -1,5 +1,5 @@
 // A process that makes and drops much into one whose memory stays small.
-import { setOnPinnedRuntime } from '#pipeline/system/config/runtime.ts';
+import { setTestedFlags } from '#pipeline/system/config/compiler-flags.ts';
 
 /**
  * Holds V8's space for new objects at its first size, and lets the rest of the heap grow by a third of what is in use
@@ -7,5 +7,5 @@ import { setOnPinnedRuntime } from '#pipeline/system/config/runtime.ts';
  * thrown away, and the rest grows with it, though no more is in use. For a process whose one job is an export.
  */
 export function keepHeapSmall(): void {
-  setOnPinnedRuntime('--semi-space-growth-factor=1', '--heap-growing-percent=33');
+  setTestedFlags('--semi-space-growth-factor=1', '--heap-growing-percent=33');
 }

@@ -20,7 +20,7 @@ export const sources: readonly string[] = [
     'learning',
     'assist',
   ],
-  ...['scripts', 'index.ts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'],
+  ...['bin', 'scripts', 'index.ts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'],
 ];
 
 /** Only in a whole build. */

@@ -9,23 +9,12 @@ import { sources, stampName } from './build-stamp.ts';
 import { compiledModule, inlinedSource } from './inline-languages.ts';
 
 /**
- * Dependencies that are compiled in. Every run loads their many small modules at start-up, and zod's Fastify adapter must
- * use the same copy of zod. All others are loaded from node_modules.
+ * Development dependencies are compiled in, because every run would load their many small modules at start-up. So is zod,
+ * whose Fastify adapter must use the same copy. It is installed too, as the declarations import it.
  */
-export const inlined: readonly string[] = [
-  'zod',
-  '@cantoo/pdf-lib',
-  'fastify-type-provider-zod',
-  'commander',
-  'cli-progress',
-  'csv-stringify',
-  'libphonenumber-js',
-  'natural',
-  'p-queue',
-  'p-retry',
-  'tarn',
-  'wrap-ansi',
-];
+const external = Object.keys({ ...packageFile.dependencies, ...packageFile.peerDependencies }).filter(
+  (name) => name !== 'zod',
+);
 
 /** The tagger's kernels hold parts of this compiler's standard library, such as its logarithm. */
 const kernelLibrary = 'node_modules/assemblyscript';
@@ -37,9 +26,8 @@ const shared: BuildOptions = {
   bundle: true,
   format: 'esm',
   platform: 'node',
-  external: Object.keys({ ...packageFile.dependencies, ...packageFile.peerDependencies }).filter(
-    (name) => !inlined.includes(name),
-  ),
+  target: 'node26',
+  external,
   define: { 'import.meta.main': 'false' },
   // Otherwise each literal with \p{…} becomes `new RegExp(…)`, which is built again at every call.
   supported: { 'regexp-unicode-property-escapes': true },
@@ -58,13 +46,7 @@ const shared: BuildOptions = {
 export async function bundle(dist: string = path.join(packageRoot, 'dist')): Promise<void> {
   rmSync(path.join(dist, stampName), { force: true });
   rmSync(path.join(dist, 'chunks'), { recursive: true, force: true });
-  // These two run in the user's own Node.js.
-  await build({
-    ...shared,
-    outdir: dist,
-    target: 'node20',
-    entryPoints: { index: 'index.ts', launch: 'apps/cli/launch.ts' },
-  });
+  await build({ ...shared, outdir: dist, entryPoints: ['index.ts'] });
   // Chunks shared with every command are many and small, and loading them would delay each worker.
   const { worker, 'pdf-reader': reader, ...others } = programs;
   const inputs = await Promise.all(
@@ -82,7 +64,7 @@ export async function bundle(dist: string = path.join(packageRoot, 'dist')): Pro
 
 /** Returns the source files that went in. */
 async function bundlePrograms(entryPoints: Record<string, string>, outdir: string): Promise<string[]> {
-  const options = { entryPoints, outdir, target: 'node26', splitting: true, chunkNames: 'chunks/[name]-[hash]' };
+  const options = { entryPoints, outdir, splitting: true, chunkNames: 'chunks/[name]-[hash]' };
   return Object.keys((await build({ ...shared, ...options, metafile: true })).metafile.inputs);
 }
 

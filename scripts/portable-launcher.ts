@@ -13,8 +13,8 @@ import { archiveFolder } from './portable-folder.ts';
 import { isSynced } from './portable-sync.ts';
 
 const isWindows = process.platform === 'win32';
-/** This file is compiled to program/dist/, beside the command line. */
-const cli = path.join(import.meta.dirname, 'launch.js');
+/** This file is compiled to program/dist/. */
+const cli = path.join(import.meta.dirname, '..', 'bin', 'minutebook.mjs');
 /** How long a second launcher stays connected, if the first does not hang up. */
 const answerMilliseconds = 3000;
 const [mode] = process.argv.splice(2, 1);

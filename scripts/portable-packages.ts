@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { packageRoot } from '#pipeline/system/config/installation.ts';
 import packageFile from '../package.json' with { type: 'json' };
-import { inlined } from './bundle.ts';
+import runtimes from './portable-runtimes.json' with { type: 'json' };
 
 export const platforms = {
   'windows-x64': { os: 'win32', cpu: 'x64' },
@@ -26,9 +26,13 @@ interface LockEntry extends Partial<Record<'os' | 'cpu' | 'libc', string | strin
 }
 
 export const readJson = <T>(...names: string[]): T => JSON.parse(fs.readFileSync(path.join(...names), 'utf8'));
-const locked = readJson<{ packages: Record<string, LockEntry> }>(packageRoot, 'package-lock.json').packages;
+/** Only the ZIP file has its own Node.js, so those packages are locked in a file of their own. */
+const locked: Record<string, LockEntry> = {
+  ...readJson<{ packages: Record<string, LockEntry> }>(packageRoot, 'package-lock.json').packages,
+  ...Object.fromEntries(Object.entries(runtimes).map(([name, entry]) => [`node_modules/${name}`, entry])),
+};
 
-/** By their place in package-lock.json, such as `node_modules/fastify`. Packages that are compiled in are left out. */
+/** By their place in package-lock.json, such as `node_modules/fastify`. */
 export function packagesFor(platform: Platform): Map<string, LockEntry> {
   const { os, cpu } = platforms[platform];
   const fits = (allowed: LockEntry['os'], value: string): boolean => [allowed ?? value].flat().includes(value);
@@ -46,12 +50,8 @@ export function packagesFor(platform: Platform): Map<string, LockEntry> {
     const peers = Object.keys(peerDependencies).filter((peer) => !peerDependenciesMeta?.[peer]?.optional);
     for (const child of [...Object.keys({ ...dependencies, ...optionalDependencies }), ...peers]) add(child, place);
   };
-  for (const name of Object.keys({
-    ...packageFile.dependencies,
-    ...packageFile.optionalDependencies,
-    ...packageFile.peerDependencies,
-  }))
-    if (!inlined.includes(name)) add(name, '.');
+  for (const name of Object.keys({ ...packageFile.dependencies, ...runtimes, ...packageFile.peerDependencies }))
+    add(name, '.');
   return found;
 }
 
@@ -71,7 +71,7 @@ export function packageFolder(place: string, staging: string): string {
     throw new Error(`npm could not download ${name}. Check your connection and your npm registry.`, { cause });
   }
   const [packed] = Object.values<{ filename: string; integrity: string }>(JSON.parse(output));
-  if (packed?.integrity !== integrity) throw new Error(`${name} does not match package-lock.json.`);
+  if (packed?.integrity !== integrity) throw new Error(`${name} does not match its checksum.`);
   execFileSync('tar', ['-xzf', packed.filename, '--strip-components=1'], { cwd });
   fs.rmSync(path.join(cwd, packed.filename));
   return cwd;

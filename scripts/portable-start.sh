@@ -23,8 +23,16 @@ if [ -f "$program/node" ]; then
   # Some programs that extract ZIP files drop the permission to execute.
   [ -x "$program/node" ] || chmod +x "$program/node" "$program/../minutebook" \
     "$program"/node_modules/@pagefind/*/bin/pagefind_extended "$program/node_modules/open/xdg-open"
-  [ "$mode" = command ] && exec "$program/node" "$program/dist/portable.js" command "$@"
-  "$program/node" "$program/dist/portable.js" "$mode" "$@" && exit
+  case $("$program/node" --version 2>&1) in
+    *libatomic*)
+      echo 'minutebook needs the system library libatomic. Install it with "sudo apt install libatomic1" on Debian and Ubuntu, or "sudo dnf install libatomic" on Fedora, and start minutebook again.' >&2
+      [ "$mode" = command ] && exit 1
+      ;;
+    *)
+      [ "$mode" = command ] && exec "$program/node" "$program/dist/portable.js" command "$@"
+      "$program/node" "$program/dist/portable.js" "$mode" "$@" && exit
+      ;;
+  esac
 else
   echo 'The folder "program" is missing or incomplete. Extract the whole ZIP file, and start minutebook in the new folder.' >&2
   [ "$mode" = command ] && exit 1

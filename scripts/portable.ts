@@ -12,6 +12,7 @@ import { packageRoot } from '#pipeline/system/config/installation.ts';
 import packageFile from '../package.json' with { type: 'json' };
 import { type Manifest, missingLicences, standardText } from './portable-licences.ts';
 import { type Platform, packageFolder, packagesFor, platforms, readJson } from './portable-packages.ts';
+import runtimes from './portable-runtimes.json' with { type: 'json' };
 
 /** By path in the program folder: the file to copy, or the content. */
 type Files = Map<string, string | Buffer>;
@@ -45,7 +46,7 @@ function filesIn(cwd: string, patterns: string[], exclude: string[] = []): strin
 export function portableFiles(platform: Platform, staging: string): Files {
   const files: Files = new Map(scriptsFor(platform));
   const own = packageFile.files.flatMap((name) => [name, `${name}/**`]);
-  for (const name of filesIn(packageRoot, [...own, 'bin/*', 'package.json', 'README.md'], ['dist/types']))
+  for (const name of filesIn(packageRoot, [...own, 'package.json', 'README.md'], ['dist/types']))
     files.set(`program/${name}`, path.join(packageRoot, name));
   for (const name of filesIn(packageRoot, ['fixtures/golden/*/source.pdf']))
     files.set(`Sample minutes/${name.split('/')[2]}.pdf`, path.join(packageRoot, name));
@@ -90,7 +91,7 @@ function addPackages(files: Files, platform: Platform, staging: string): void {
   for (const [place, entry] of packagesFor(platform)) {
     const folder = packageFolder(place, staging);
     const { name, license } = readJson<Manifest>(folder, 'package.json');
-    const isRuntime = name in packageFile.optionalDependencies;
+    const isRuntime = name in runtimes;
     notices.push(`${isRuntime ? 'Node.js' : name} ${entry.version}: ${license ?? 'see its folder'} (program/${place})`);
     const licence = missingLicence(folder);
     if (licence) files.set(`program/${place}/LICENSE`, licence);

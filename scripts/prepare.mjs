@@ -1,4 +1,4 @@
-// npm's `prepare` script: builds the package. Plain JavaScript, because it may start on Node.js 20 with no dependencies.
+// npm's `prepare` script: builds the package. Plain JavaScript, because it may start on any Node.js, with no dependencies.
 //
 // To install from a git URL, npm clones the repository, runs `npm install` in the clone, runs this script and packs the
 // result. In a global install the inner command inherits --global: it installs no dependencies, and replaces the target
@@ -7,6 +7,12 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { oldNodeAdvice } from '../bin/node-version.mjs';
+
+if (oldNodeAdvice) {
+  console.error(oldNodeAdvice);
+  process.exit(1);
+}
 
 const root = fs.realpathSync('.');
 

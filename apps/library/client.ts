@@ -1,8 +1,8 @@
-// Sends library calls to a host process. The caller may be on Node.js 20, and SQLite never blocks its event loop.
+// Sends library calls to a host process, so that SQLite never blocks the caller's event loop.
 import { programPath } from '#pipeline/system/config/installation.ts';
-import { runtimeAdvice, runtimePath } from '#pipeline/system/config/runtime.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Child, type ChildOptions, forkChild } from '#pipeline/system/processes/parent.ts';
+import { oldNodeAdvice } from '../../bin/node-version.mjs';
 import { gracePeriod, type HostMethods, type Progress, type Results } from './methods.ts';
 
 interface CallOptions {
@@ -53,14 +53,14 @@ export function openClient(environment: Pick<ChildOptions, 'cwd' | 'env'> = {}):
 }
 
 function startHost(environment: Pick<ChildOptions, 'cwd' | 'env'>): Host {
+  if (oldNodeAdvice) throw new MinutebookError('internal', oldNodeAdvice);
   return forkChild(programPath('library-host'), {
     ...environment,
-    execPath: runtimePath(),
     exitError({ signalCode, exitCode }, startError) {
       const exit = `The minutebook host process exited (${signalCode ?? `code ${exitCode}`}).`;
       return new MinutebookError(
         'internal',
-        startError ? runtimeAdvice(`it does not start (${startError.message})`) : exit,
+        startError ? `The minutebook host process does not start (${startError.message}).` : exit,
       );
     },
   });

@@ -1,8 +1,7 @@
 // The server's side of an indexer process. SQLite is synchronous, so updates in the server would stall its requests.
 import { setTimeout } from 'node:timers/promises';
-import { compilerFlags } from '#pipeline/system/config/compiler-flags.ts';
+import { compilerFlags, testedFlags } from '#pipeline/system/config/compiler-flags.ts';
 import { programPath } from '#pipeline/system/config/installation.ts';
-import { onPinnedRuntime } from '#pipeline/system/config/runtime.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Child, forkChild } from '#pipeline/system/processes/parent.ts';
 import type { UpdateOptions } from '../update.ts';
@@ -28,7 +27,7 @@ function forkIndexer(): Child<IndexerMethods> {
   return forkChild<IndexerMethods>(programPath('indexer'), {
     stderr: 'ignore',
     // With V8's small initial heap, the first update would set off several full garbage collections.
-    execArgv: [...compilerFlags, ...onPinnedRuntime(['--initial-old-space-size=256'])],
+    execArgv: [...compilerFlags, ...testedFlags(['--initial-old-space-size=256'])],
     exitError: () => new MinutebookError('store_unavailable', 'The process that updates the catalogue ended.'),
   });
 }

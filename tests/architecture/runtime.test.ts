@@ -21,7 +21,18 @@ it('starts a worker on a later Node.js with no V8 option but its memory limit', 
 
 it('says how to build the command if dist/ is missing', () => {
   const program = path.join(testFolder(), 'bin', 'minutebook.mjs');
-  fs.cpSync(path.join(packageRoot, 'bin', 'minutebook.mjs'), program);
+  fs.cpSync(path.join(packageRoot, 'bin'), path.dirname(program), { recursive: true });
   const { status, stderr } = spawnSync(process.execPath, [program]);
   expect([status, String(stderr)]).toEqual([1, expect.stringContaining('Run `npm run build`')]);
+});
+
+it('says how to get libatomic if the Node.js of the ZIP file lacks it', () => {
+  const folder = testFolder();
+  const script = fs.readFileSync(path.join(packageRoot, 'scripts', 'portable-start.sh'), 'utf8');
+  fs.writeFileSync(path.join(folder, 'minutebook'), script.replace('@MODE@', 'command'));
+  fs.mkdirSync(path.join(folder, 'program'));
+  const loader = 'echo "error while loading shared libraries: libatomic.so.1" >&2; exit 127';
+  fs.writeFileSync(path.join(folder, 'program', 'node'), `#!/bin/sh\n${loader}\n`, { mode: 0o755 });
+  const { status, stderr } = spawnSync('sh', [path.join(folder, 'minutebook'), 'status']);
+  expect([status, String(stderr)]).toEqual([1, expect.stringContaining('apt install libatomic1')]);
 });

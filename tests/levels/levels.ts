@@ -156,7 +156,7 @@ export const lanes: Readonly<Record<string, Level>> = {
     sources: [
       '{apps/library,bench/benchmark,bench/compare,bin,extractors/explain,scripts}/**',
       'pipeline/{stages/tagger,system/config,system/processes}/**',
-      '{.ci/run,.ci/summary.mjs,apps/cli/launch.ts,index.ts,pipeline/system/local-paths.ts,package.json}',
+      '{.ci/run,.ci/summary.mjs,index.ts,pipeline/system/local-paths.ts,package.json}',
     ],
   },
   accuracy: {

@@ -1,4 +1,4 @@
-// Installs the package with Node.js 20 as the system's Node.js, and uses it. Its dependencies are installed once.
+// Installs the package, and uses it. Its dependencies are installed once.
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -17,13 +17,13 @@ const read = (file: string) => fs.readFileSync(inRepository(file), 'utf8');
 const text = 'fixtures/golden/da-association';
 const scan = 'fixtures/golden-scans/da-association-agenda';
 
-// Removes what `npm run` adds, which would lead back to this checkout and its Node.js.
+// Removes what `npm run` adds, which would lead back to this checkout.
 const fromNpmRun =
   /^(npm_(package|lifecycle|command|node|exec)|npm_config_(\w{0,9}prefix|allow_scripts)|NODE(_ENV|_PATH|_COMPILE_CACHE)?$|INIT_CWD)/;
 const systemPath = (process.env.PATH ?? '').split(path.delimiter).filter((folder) => !folder.includes('node_modules'));
 const env = {
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !fromNpmRun.test(name))),
-  PATH: [path.join(scratch, 'node20', 'node_modules', '.bin'), ...systemPath].join(path.delimiter),
+  PATH: systemPath.join(path.delimiter),
 };
 
 async function run(cwd: string, command: string, ...args: string[]) {
@@ -70,8 +70,6 @@ const minutebook = (...args: string[]) => run(folder, path.join(folder, 'node_mo
 let tarball: string;
 
 beforeAll(async () => {
-  await install(emptyProject('node20'), 'node@20');
-  expect(await run(scratch, 'node', '--version')).toMatch(/^v20\./);
   const packed = await run(packageRoot, 'npm', 'pack', '--silent', '--pack-destination', scratch);
   tarball = path.join(scratch, packed.trim());
   // A global install from git is the one that scripts/prepare.mjs must repair.
@@ -125,11 +123,26 @@ describe('the tarball, in a local install', () => {
     if (golden === text) expect(record).toMatch(/"rule": ?"tagger-/);
   });
 
+  it('installs no second Node.js, and none of the packages that are compiled in', () => {
+    const unneeded = /^(?:node-linux-.+|natural|mongoose|pg|commander)$/;
+    expect(fs.readdirSync(path.join(folder, 'node_modules')).filter((name) => unneeded.test(name))).toEqual([]);
+  });
+
+  it('tells a user of Node.js 22 what to install, as a command and as a library', async () => {
+    await install(emptyProject('old'), 'node@22');
+    const old = (...args: string[]) => run(folder, path.join(scratch, 'old/node_modules/.bin/node'), ...args);
+    const advice = 'minutebook needs Node.js 26 or later, and this is 22.';
+    await expect(old('node_modules/.bin/minutebook', 'status')).rejects.toThrow(advice);
+    await expect(old('--eval', "import('minutebook').then((m) => m.extract('minutes/meeting.pdf'))")).rejects.toThrow(
+      advice,
+    );
+  });
+
   it('imports and searches, also for an assistant', async () => {
     await minutebook('import', 'minutes');
     expect(JSON.parse(await minutebook('search', 'hegn', '--json')).hits[0].title.text).toBe('Nyt hegn mod stien');
     const args = [path.join(installed.tarball, 'bin/minutebook.mjs'), 'mcp', '--store', `${folder}/minutes-store`];
-    const { client, results } = await connectMcp(path.join(scratch, 'node20/node_modules/.bin/node'), args);
+    const { client, results } = await connectMcp(process.execPath, args);
     const rows = await results('sql', { sql: 'SELECT title FROM items' }).finally(() => client.close());
     expect(rows).toContainEqual({ title: 'Nyt hegn mod stien' });
   });

@@ -4,9 +4,8 @@ import type { ChildProcess } from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import type { Readable } from 'node:stream';
 import type { ProfileOffer } from '#pipeline/stages/profiles/offer.ts';
-import { compilerFlags } from '#pipeline/system/config/compiler-flags.ts';
+import { compilerFlags, testedFlags } from '#pipeline/system/config/compiler-flags.ts';
 import type { Configuration } from '#pipeline/system/config/configuration.ts';
-import { onPinnedRuntime } from '#pipeline/system/config/runtime.ts';
 import type { WorkerLimits } from '#pipeline/system/config/worker-limits.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { faultOf } from '#pipeline/system/faults.ts';
@@ -60,7 +59,7 @@ const outOfMemory = { signal: 'SIGABRT', code: 134 } as const;
 
 const heapFlags = ({ heapMegabytes }: WorkerLimits): string[] => [
   `--max-old-space-size=${heapMegabytes}`,
-  ...onPinnedRuntime([
+  ...testedFlags([
     // With V8's small initial heap, loading the word lists and the model sets off several full garbage collections.
     `--initial-old-space-size=${Math.min(224, Math.ceil(heapMegabytes / 4))}`,
     // V8 would let the heap grow up to fourfold before it collects garbage.

@@ -6,8 +6,7 @@ import { storeOptions } from '#pipeline/stages/edits/stored-options.ts';
 import type { Context } from '#pipeline/stages/stage.ts';
 import { openStore } from '#pipeline/store/objects/address.ts';
 import { describeBuild } from '#pipeline/system/config/build.ts';
-import { compiledEagerly } from '#pipeline/system/config/compiler-flags.ts';
-import { setOnPinnedRuntime } from '#pipeline/system/config/runtime.ts';
+import { compiledEagerly, setTestedFlags } from '#pipeline/system/config/compiler-flags.ts';
 import { stageLabels } from '#pipeline/system/config/stage-versions.ts';
 import { mayBeVolume } from '#pipeline/system/config/worker-limits.ts';
 import { faultOf } from '#pipeline/system/faults.ts';
@@ -61,7 +60,7 @@ async function run(task: Task, signal: AbortSignal, onOcr: () => void): Promise<
     worker ??= openWorker(settings);
     const opened = await worker;
     // A volume trades time for memory: garbage is collected more often.
-    if (mayBeVolume(task.original.size)) setOnPinnedRuntime('--heap-growing-percent=10');
+    if (mayBeVolume(task.original.size)) setTestedFlags('--heap-growing-percent=10');
     return await opened.run(task, signal, onOcr);
   } catch (error) {
     // The store may have been unreachable: the next task opens it again.

@@ -1,10 +1,10 @@
 // Runs OCR on PDF pages in a pool of sandboxed processes.
 import path from 'node:path';
 import PQueue from 'p-queue';
+import { testedFlags } from '#pipeline/system/config/compiler-flags.ts';
 import type { OcrEngine } from '#pipeline/system/config/configuration.ts';
 import { programPath } from '#pipeline/system/config/installation.ts';
 import { requirePaddleModels } from '#pipeline/system/config/ocr-models/installed.ts';
-import { onPinnedRuntime } from '#pipeline/system/config/runtime.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type OcrLimits, ocrLimits, readLimits } from '#pipeline/system/limits.ts';
 import { describeSandbox } from '#pipeline/system/processes/sandbox/sandbox.ts';
@@ -93,7 +93,7 @@ async function openEnginePool(engine: OcrEngine, { size, limits, program }: OcrP
     // pdf.js reserves the whole file's length though it reads only parts, and may still hold the previous file.
     reservedBytes: 2 * readLimits.fileBytes,
     permissions: permissions[engine],
-    v8Options: onPinnedRuntime([
+    v8Options: testedFlags([
       // With V8's small initial heap, the pixel buffers of one page set off several full garbage collections.
       `--initial-old-space-size=${Math.ceil(ocr.heapMebibytes / 4)}`,
       ...speedOptions,

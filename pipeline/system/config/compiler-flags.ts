@@ -1,7 +1,16 @@
 // The V8 options of the processes that handle documents. They only save time and memory.
-import { onPinnedRuntime, setOnPinnedRuntime } from './runtime.ts';
+import { setFlagsFromString } from 'node:v8';
 
-const sharedFlags = onPinnedRuntime([
+/** Leaves the options out on a later Node.js: V8 drops options between major versions, and an unknown one stops it. */
+export const testedFlags = (flags: readonly string[]): readonly string[] =>
+  process.versions.node.startsWith('26.') ? flags : [];
+
+/** Sets such options in the running process. */
+export function setTestedFlags(...flags: readonly string[]): void {
+  for (const flag of testedFlags(flags)) setFlagsFromString(flag);
+}
+
+const sharedFlags = testedFlags([
   // Time is spread over thousands of functions, so inlining costs the middle tier more than it saves.
   '--no-maglev-inlining',
   // Three times the default: most functions that run this seldom never repay their compilation.
@@ -11,7 +20,7 @@ const sharedFlags = onPinnedRuntime([
 ]);
 
 /** Only for the start of a process. */
-const startFlags = onPinnedRuntime([
+const startFlags = testedFlags([
   // V8 would wait for several calls before it caches a function's property lookups, and nearly all are called again.
   '--no-lazy-feedback-allocation',
   // What outlives a minor collection still ends with its document, so it should not be allocated as old.
@@ -21,7 +30,7 @@ const startFlags = onPinnedRuntime([
 ]);
 
 export const readerFlags = (heapMebibytes: number): readonly string[] =>
-  onPinnedRuntime([
+  testedFlags([
     ...startFlags,
     ...sharedFlags,
     // The default is 3,000. A reader is replaced too soon for V8's top tier to pay off on all but the hottest code.
@@ -31,7 +40,7 @@ export const readerFlags = (heapMebibytes: number): readonly string[] =>
     `--initial-old-space-size=${Math.min(128, Math.ceil(heapMebibytes / 4))}`,
   ]);
 
-const manyDocumentsFlags = onPinnedRuntime([
+const manyDocumentsFlags = testedFlags([
   ...sharedFlags,
   // The default is 3,000. For most of the rules, the top tier costs more to compile than it saves.
   '--invocation-count-for-turbofan=100000',
@@ -39,7 +48,7 @@ const manyDocumentsFlags = onPinnedRuntime([
   '--no-flush-bytecode',
 ]);
 
-export const compilerFlags = onPinnedRuntime([
+export const compilerFlags = testedFlags([
   // V8 would compile each of the rules' many regular expressions twice: to bytecode, then to machine code.
   '--no-regexp-tier-up',
   ...startFlags,
@@ -51,7 +60,7 @@ export const manyDocuments = 50;
 
 /** For a process that was started without the options. Modules that it loads later miss the compile cache. */
 export function prepareForManyDocuments(): void {
-  setOnPinnedRuntime(...manyDocumentsFlags);
+  setTestedFlags(...manyDocumentsFlags);
 }
 
 /**
@@ -59,6 +68,6 @@ export function prepareForManyDocuments(): void {
  * was made with other options, so nothing may change one meanwhile.
  */
 export async function compiledEagerly<Module>(load: () => Promise<Module>): Promise<Module> {
-  setOnPinnedRuntime('--no-lazy');
-  return load().finally(() => setOnPinnedRuntime('--lazy'));
+  setTestedFlags('--no-lazy');
+  return load().finally(() => setTestedFlags('--lazy'));
 }

@@ -1,4 +1,4 @@
-// The parent's side of the protocol: starts, calls and ends a child. The library also loads this module on Node.js 20.
+// The parent's side of the protocol: starts, calls and ends a child.
 import { type ChildProcess, type ForkOptions, fork } from 'node:child_process';
 import { MinutebookError } from '../errors.ts';
 import type { CallContext, Methods, Reply, Request } from './protocol.ts';
@@ -38,7 +38,7 @@ export interface Transport {
   exitError(process: ChildProcess, startError: Error | undefined): Error;
 }
 
-export interface ChildOptions extends Pick<ForkOptions, 'cwd' | 'env' | 'execArgv' | 'execPath' | 'serialization'> {
+export interface ChildOptions extends Pick<ForkOptions, 'cwd' | 'env' | 'execArgv' | 'serialization'> {
   readonly exitError: Transport['exitError'];
   readonly args?: readonly string[];
   readonly stderr?: 'inherit' | 'ignore' | 'pipe';

@@ -1,13 +1,8 @@
 // Says what the elements of a story mean: the body of a Word document, a header or a footer.
 
 import { sourceLimits } from '#pipeline/readers/formats/limits.ts';
-import {
-  childrenOf,
-  type Element,
-  findAll,
-  textOf,
-} from '#pipeline/readers/formats/transcriptions/sandboxed/markup.ts';
 import { black, isDark } from '#pipeline/readers/pdf/graphics/colour.ts';
+import { childrenOf, type Element, findAll, textOf } from '../../../transcriptions/sandboxed/markup.ts';
 import { blocksOf, type Meaning } from '../blocks.ts';
 import { type Block, type Omitted, paragraphsIn, plainText, type RevisionOptions } from '../model.ts';
 import { omissionOf } from '../visibility.ts';

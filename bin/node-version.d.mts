@@ -1,0 +1,1 @@
+export const oldNodeAdvice: string | null;
