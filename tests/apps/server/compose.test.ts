@@ -6,7 +6,6 @@ import { parse } from 'yaml';
 import * as z from 'zod';
 import { buildProgram } from '#apps/cli/program.ts';
 import { importsOf, root, sourceFiles } from '#tests/architecture/source.ts';
-import packageFile from '../../../package.json' with { type: 'json' };
 import runtimes from '../../../scripts/portable-runtimes.json' with { type: 'json' };
 
 const read = (file: string): string => fs.readFileSync(path.join(root, file), 'utf8');
