@@ -38,7 +38,7 @@ export interface Transport {
   exitError(process: ChildProcess, startError: Error | undefined): Error;
 }
 
-export interface ChildOptions extends Pick<ForkOptions, 'cwd' | 'env' | 'execArgv' | 'serialization'> {
+export interface ChildOptions extends Pick<ForkOptions, 'cwd' | 'env' | 'execArgv' | 'execPath' | 'serialization'> {
   readonly exitError: Transport['exitError'];
   readonly args?: readonly string[];
   readonly stderr?: 'inherit' | 'ignore' | 'pipe';
