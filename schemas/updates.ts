@@ -73,6 +73,7 @@ export const sourceMeeting = z.object({
   id: z.string().describe('of the source'),
   latestMeeting: z.string().nullable().describe('the day of the latest meeting whose minutes it has brought'),
   isSilent: z.boolean().describe('that is much longer ago than is usual between its meetings'),
+  bodies: z.array(z.string()).describe('those of an agenda system that are chosen, and have brought documents'),
 });
 export type SourceMeeting = z.infer<typeof sourceMeeting>;
 

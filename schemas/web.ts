@@ -36,6 +36,8 @@ export interface SourceFilters {
   readonly excludeBodies?: string[] | undefined;
   readonly onlyMinutes?: boolean | undefined;
   readonly papers?: boolean | undefined;
+  /** The user runs the site or has its owner's permission, so what its robots.txt forbids is taken too. */
+  readonly withPermission?: boolean | undefined;
 }
 
 export interface FoundBody {

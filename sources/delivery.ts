@@ -20,7 +20,7 @@ import { listAddress } from './list-address.ts';
 import type { WebContext, WebEntry } from './source.ts';
 import { fileNameOf, parseAddress, withoutSecrets } from './web/address.ts';
 import { type ClientOptions, WebClient } from './web/client.ts';
-import { failureAt } from './web/failures.ts';
+import { failureAt, withOneBan } from './web/failures.ts';
 
 export type WebOptions = ClientOptions &
   ListingOptions &
@@ -69,6 +69,7 @@ export class WebDelivery {
       return before !== undefined && before.validators.words === undefined;
     };
     const [leftOut, withdrawn, otherLists]: [WebEntry[], string[], string[]] = [[], [], []];
+    let refused = 0;
     const converter = await acquireConverter();
     try {
       for (const url of urls) {
@@ -77,6 +78,7 @@ export class WebDelivery {
         for (const each of found.entries) this.#documents.set(keyOf(each.address), { ...each, start });
         this.failures.push(...found.gaps);
         this.#pages += found.pages;
+        refused += found.refused ?? 0;
         for (const entry of found.leftOut) leftOut.push(entry);
         for (const address of found.withdrawn ?? []) withdrawn.push(address);
         this.holdings.noteListing(start, found);
@@ -96,7 +98,7 @@ export class WebDelivery {
       })),
       bodies: bodiesOf(entries),
       isAgendaSystem: [...entries, ...leftOut].some(({ supplied }) => supplied),
-      leftOut: { filtered: leftOut.length, hidden: withdrawn.length },
+      leftOut: { filtered: leftOut.length - refused, hidden: withdrawn.length },
       otherLists: [...new Set(otherLists).difference(new Set(urls.map((url) => withoutSecrets(url))))],
       failedDownloads: [...this.failures],
     };
@@ -127,6 +129,12 @@ export class WebDelivery {
     } finally {
       await converter.release();
     }
+    // What robots.txt forbids behind a redirect shows only now.
+    const startOf = ({ address }: FailedDownload): string => this.#documents.get(keyOf(address))?.start ?? address;
+    const state = { ...this.#options, hasOthers: this.sources.length > 0 };
+    const bans = this.failures.filter((each) => each.code === 'forbidden_by_robots' && startOf(each) !== each.address);
+    this.failures.splice(0, Infinity, ...this.failures.filter((each) => !bans.includes(each)));
+    for (const [start, own] of Map.groupBy(bans, startOf)) this.failures.push(...withOneBan(start, own, state));
   }
 
   /** A linked file that was removed stays out, because its user cannot take it off the site. */

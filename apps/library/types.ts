@@ -69,6 +69,8 @@ export interface ImportOptions extends ProcessingOptions {
   readonly onlyMinutes?: boolean;
   /** Also takes the agendas and attachments of an agenda system. */
   readonly papers?: boolean;
+  /** For one web address: you run the site or have its owner's permission, so its robots.txt forbids nothing. */
+  readonly withPermission?: boolean;
   /** Default true. Set it to false if an address comes from someone who may not reach your network. */
   readonly allowPrivateAddresses?: boolean;
   /** The files are already public, so their wording withholds nothing and they count as approved. */

@@ -26,6 +26,7 @@ import { withMetadata } from './metadata/apply.ts';
 import { type Taught, withModel } from './model/apply.ts';
 import { withProfile } from './profile/apply.ts';
 import { waivedIn } from './profile/residual/targets.ts';
+import { withStated } from './stated.ts';
 import { withTagged } from './tagger.ts';
 
 /** What is found without a profile's lists or stored inputs. */
@@ -62,7 +63,7 @@ export function annotateFound(
     readings: tagging.candidates.filter(({ role }) => role === 'decision').map(readingOf),
   };
   const notes = { ...annotated.notes, ...missed, ...details, regions };
-  return withAgreeingFacts(withEffects(withConsentDecisions({ ...annotated, notes })));
+  return withAgreeingFacts(withEffects(withConsentDecisions(withStated({ ...annotated, notes }))));
 }
 
 function readingOf({ start, end, touched, values }: Candidate): Reading {

@@ -77,11 +77,16 @@ export const sourceFilters = z.strictObject({
   excludeBodies: z.array(z.string().max(300)).max(5_000).optional(),
   onlyMinutes: z.boolean().optional(),
   papers: z.boolean().optional(),
+  withPermission: z.boolean().optional(),
 });
 
 /** A filter that did nothing would let a user import what they meant to leave out. */
-export function checkFilters(filters: SourceFilters, hasAddress: boolean): void {
+export function checkFilters(filters: SourceFilters, hasAddress: boolean, sources = 1): void {
   const { from, exclude, excludeBodies, onlyMinutes, papers } = filters;
+  if (filters.withPermission && !(hasAddress && sources === 1))
+    throw new MinutebookError('bad_args', '--with-permission is for one web address.', {
+      advice: 'Import each address that you have permission for by itself.',
+    });
   if (onlyMinutes && papers) throw new MinutebookError('bad_args', 'Give either --only-minutes or --papers.');
   if (!hasAddress && (from || exclude?.length || excludeBodies?.length || onlyMinutes || papers))
     throw new MinutebookError('bad_args', '--from, --exclude, --only-minutes and --papers are for web addresses.', {

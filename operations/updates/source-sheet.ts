@@ -1,4 +1,4 @@
-// Reads a sheet of sources: a row for each, with its address, organisation, answer and first year.
+// Reads a sheet of sources: a row for each, with its address, organisation, answer, first year and permission.
 import { findHeader, readTables } from '#pipeline/stages/edits/metadata/table.ts';
 import { cleanText } from '#pipeline/stages/edits/metadata/values.ts';
 import { headerKey, keyOf, keysOf, roleOf } from '#pipeline/stages/edits/metadata/vocabulary.ts';
@@ -9,6 +9,7 @@ const headers = {
   place: keysOf('address, web address, adresse, source, kilde, place'),
   answer: keysOf('answer, svar'),
   from: keysOf('from, fra'),
+  permission: keysOf('permission, with permission, tilladelse, med tilladelse'),
 };
 type Column = keyof typeof headers | 'organization';
 
@@ -30,7 +31,9 @@ function columnOf(header: string): Column | undefined {
   const role = roleOf(header)?.role;
   if (role === 'organization') return role;
   if (role === 'sourceUrl') return 'place';
-  return (['place', 'answer', 'from'] as const).find((column) => headers[column].includes(headerKey(header)));
+  return (['place', 'answer', 'from', 'permission'] as const).find((column) =>
+    headers[column].includes(headerKey(header)),
+  );
 }
 
 function headerScore(row: readonly string[]): number {
@@ -66,6 +69,14 @@ export async function readSourceSheet(bytes: Buffer, name: string): Promise<{ ro
   }
   if (rows.length > 0) return { rows, ignored };
   throw new MinutebookError('bad_args', `${name} has no rows below a header with the column "address".`);
+}
+
+export function saysYes(text: string): boolean {
+  const [isYes, isNo] = ['yes, ja, true, sand, x, 1', 'no, nej, false, falsk, 0'].map((words) =>
+    keysOf(words).includes(keyOf(text)),
+  );
+  if (isYes || isNo) return !isNo;
+  throw new MinutebookError('bad_args', 'The permission must be yes or no.');
 }
 
 export function answerNamed(text: string): PublicationAnswer {

@@ -1,21 +1,12 @@
 // FirstAgenda: hosts such as dagsordener.NAME.dk, with the API at /api/agenda. Its minutes are JSON, and become HTML.
 import * as z from 'zod';
-import { localDay, optionalText, type Session } from './session.ts';
+import { row, section, stated, tag } from './html.ts';
+import { listOf, localDay, optionalText, type Session } from './session.ts';
 import type { AgendaSystem, SystemFile } from './system.ts';
 
-const listOf = <Value>(item: z.ZodType<Value>): z.ZodType<Value[]> =>
-  z
-    .array(item)
-    .nullish()
-    .transform((all) => all ?? []);
 const id = z.string().regex(/^[\w-]{1,64}$/);
 
-const committees = z.object({
-  Udvalg: z.record(
-    z.string(),
-    z.array(z.object({ Id: z.string(), Navn: z.string(), Moeder: z.array(z.unknown()).nullable() })),
-  ),
-});
+const committee = z.object({ Id: z.string(), Navn: z.string(), Moeder: z.array(z.unknown()).nullable() });
 const header = z.object({ Dato: z.string(), Navn: optionalText, Afsluttet: z.boolean(), ReleasedDate: optionalText });
 const listed = header.extend({ Id: id }).refine(({ Dato }) => localDay.safeParse(Dato).success, { path: ['Dato'] });
 
@@ -66,27 +57,29 @@ function closedItems(items: readonly Item[]): Set<Item> {
   return new Set(items.filter((each) => closedTitle.test(each.Navn) || isMarked(each)));
 }
 
-const escaped = (text: string): string => text.trim().replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
-const tag = (name: string, text: string): string => (text.trim() ? `<${name}>${escaped(text)}</${name}>` : '');
+/** `base` is the root, or a page in it. */
+const attachmentAt = (base: URL, id: string): URL => new URL(`vis/pdf/bilag/${id}`, base);
 
-/** The sandbox parses the council's HTML. Here its headings go below the item's, and what it leaves open is closed. */
-function textOf({ Felter, SagsNummer, Bilag }: Item): string[] {
+function textOf({ Felter, SagsNummer, Bilag }: Item, page: URL): string[] {
   const fields = (Felter ?? []).map(({ Navn, Html, Tekst }) => {
-    const html = Html.replace(/<(\/?)h[12](?=[\s>])/gi, '<$1h4') || tag('p', Tekst);
-    return html && `${tag('h3', Navn)}<section>${html}<!-- --></table></section>`;
+    const html = Html || tag('p', Tekst);
+    return html && tag('h3', Navn) + section(html);
   });
-  const names = Bilag.map(({ Navn }) => tag('li', Navn)).join('');
-  return [tag('p', SagsNummer && `Sagsnr.: ${SagsNummer}`), ...fields, names && `<h3>Bilag</h3><ul>${names}</ul>`];
+  const names = Bilag.map(({ Id, Navn }) => Navn && `<li>${stated('attachment', Navn, attachmentAt(page, Id))}</li>`);
+  return [
+    SagsNummer && `<p>Sagsnr.: ${stated('caseNumber', SagsNummer, page)}</p>`,
+    ...fields,
+    names.some(Boolean) ? `<h3>Bilag</h3><ul>${names.join('')}</ul>` : '',
+  ];
 }
 
-/** It depends on the reply alone, because its bytes decide the document's id. */
-function documentOf({ Udvalg, Moede, Dagsordenpunkter: items }: Meeting): string {
+/** It depends on the reply and its address alone, because its bytes decide the document's id. */
+function documentOf({ Udvalg, Moede, Dagsordenpunkter: items }: Meeting, page: URL): string {
   const [, year, month, day, time = '00:00'] = /^(\d{4})-(\d\d)-(\d\d)(?:T(\d\d:\d\d))?/.exec(Moede.Dato) ?? [];
   const title = `${isMinutes(Moede) ? 'Referat' : 'Dagsorden'} | ${bodyName(Udvalg.Navn)}`;
   const people = Object.groupBy(Moede.Moededeltagere, ({ Absent, ParticipationCancelled }) =>
     ParticipationCancelled ? 'Afbud' : Absent ? 'Fraværende' : 'Mødedeltagere',
   );
-  const row = (label: string, text: string): string => text && `<p><b>${label}:</b> ${escaped(text)}</p>`;
   const closed = closedItems(items);
   return [
     `<!doctype html><html lang="da"><meta charset="utf-8">${tag('title', title)}${tag('h1', title)}`,
@@ -97,7 +90,7 @@ function documentOf({ Udvalg, Moede, Dagsordenpunkter: items }: Meeting): string
     ),
     ...items.flatMap((each, at) => [
       tag('h2', `Punkt ${each.Punktnummer || at + 1}: ${each.Navn}`),
-      ...(closed.has(each) ? [] : textOf(each)),
+      ...(closed.has(each) ? [] : textOf(each, page)),
     ]),
   ]
     .filter(Boolean)
@@ -108,7 +101,7 @@ function attachmentsOf(root: URL, { Dagsordenpunkter: items }: Meeting): SystemF
   const closed = closedItems(items);
   return items.flatMap((each) =>
     each.Bilag.map(({ Id, Navn }) => ({
-      url: new URL(`vis/pdf/bilag/${Id}?redirectDirectlyToPdf=true`, root),
+      url: new URL('?redirectDirectlyToPdf=true', attachmentAt(root, Id)),
       name: Navn,
       kind: 'attachment',
       isOfItem: true,
@@ -135,7 +128,10 @@ async function filesOf(
     name: kind === 'minutes' ? 'Referat' : 'Dagsorden',
     kind,
     stamp: isSettled ? `${kind} ${own.ReleasedDate}` : undefined,
-    content: async () => ({ extension: 'html', text: documentOf(await session.json(url, meeting)) }),
+    content: async () => ({
+      extension: 'html',
+      text: documentOf(await session.json(url, meeting), new URL(`vis?id=${own.Id}`, root)),
+    }),
   };
   return [document, ...(reply ? attachmentsOf(root, reply) : [])];
 }
@@ -147,6 +143,8 @@ export const firstAgenda: AgendaSystem = {
     const [, base] = /^(.{0,200}\/)api\/agenda\/udvalgsliste\/?$/i.exec(pathname) ?? [];
     if (base) return { root: new URL(base, origin) };
     const isNamed = /^dagsord[\w-]{0,40}\..{1,100}\.dk$|\.firstagenda\.com$/.test(hostname);
+    const meetingId = /^\/vis\/?$/i.test(pathname) ? id.safeParse(searchParams.get('id')).data : undefined;
+    if (meetingId) return { root: new URL('/', origin), meetingId, isGuess: true, isLikely: isNamed };
     // Its start page is a script, which fetches the list.
     const isLike = typeof reply === 'object' && (reply.needs === 'scripts' || /dagsord|firstagenda/i.test(reply.title));
     if (pathname !== '/' || !(isNamed || isLike)) return null;
@@ -154,20 +152,20 @@ export const firstAgenda: AgendaSystem = {
     return { root: new URL('/', origin), bodyId, isGuess: true, isLikely: isNamed };
   },
 
-  async *meetings({ root, bodyId }, session) {
+  async *meetings({ root, bodyId, meetingId }, session) {
     const url = new URL('api/agenda/udvalgsliste', root);
     const reply = await session.json(url, z.looseObject({ Udvalg: z.looseObject({}) }));
     session.isRecognised = true;
-    const groups = session.parsed(reply, committees).Udvalg;
     const title = await session.titleAt(root);
     const organization = /Region \p{Lu}\p{L}{1,30}|(?:\p{Lu}[\p{L}-]{1,30} ){1,2}(?:Regionsk|K)ommune/u.exec(
       title,
     )?.[0];
     const recent = session.context.quick?.meetingsFrom ?? '';
-    for (const { Id, Navn, Moeder } of Object.values(groups).flat()) {
+    for (const { Id, Navn, Moeder } of session.valid(url, Object.values(reply.Udvalg).flat(), committee)) {
       if (bodyId && bodyId.toLowerCase() !== Id.toLowerCase()) continue;
       const all = session.valid(url, Moeder ?? [], listed);
       for (const own of all) {
+        if (meetingId && meetingId.toLowerCase() !== own.Id.toLowerCase()) continue;
         const facts = { day: own.Dato.slice(0, 10), body: bodyName(Navn), organization };
         // The meeting's own reply decides whether one that has been held has minutes.
         const isDue =

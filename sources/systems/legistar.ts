@@ -1,7 +1,7 @@
 // Legistar: CLIENT.legistar.com, with its API at webapi.legistar.com/v1/CLIENT/events.
 import * as z from 'zod';
 import { DownloadError } from '../web/failures.ts';
-import { localDay, optionalText, type Session, webUrl } from './session.ts';
+import { localDay, optionalText, type Session, today, webUrl } from './session.ts';
 import type { AgendaSystem, SystemFile } from './system.ts';
 
 /** The most that the API gives at once. */
@@ -24,21 +24,19 @@ const event = z.object({
 });
 type Event = z.output<typeof event>;
 
-const items = z.array(
-  z.object({
-    EventItemMatterAttachments: z
-      .array(
-        z.object({
-          MatterAttachmentName: optionalText,
-          MatterAttachmentHyperlink: optionalText,
-          MatterAttachmentIsHyperlink: z.boolean().nullish(),
-          MatterAttachmentShowOnInternetPage: z.boolean().nullish(),
-          MatterAttachmentLastModifiedUtc: optionalText,
-        }),
-      )
-      .nullable(),
-  }),
-);
+const item = z.object({
+  EventItemMatterAttachments: z
+    .array(
+      z.object({
+        MatterAttachmentName: optionalText,
+        MatterAttachmentHyperlink: optionalText,
+        MatterAttachmentIsHyperlink: z.boolean().nullish(),
+        MatterAttachmentShowOnInternetPage: z.boolean().nullish(),
+        MatterAttachmentLastModifiedUtc: optionalText,
+      }),
+    )
+    .nullable(),
+});
 
 /** Each client names its statuses. The API also lists the meetings that the portal hides. */
 const hidden = /hidden|private|internal|confidential|closed session|not (?:viewable|public)/i;
@@ -49,20 +47,52 @@ function at(root: URL, path: string, query: string): URL {
   return new URL(`${path}?${query}${root.search.replace('?', '&')}`, root);
 }
 
-function filesOf(own: Event): SystemFile[] {
-  return (['Minutes', 'Agenda'] as const).flatMap((name) => {
-    const [url, status] = [own[`Event${name}File`], own[`Event${name}StatusName`]];
-    if (url === null) return [];
+/** Empty if the portal does not show the meeting. Undefined if its page cannot be read. */
+async function linksAt(page: URL, session: Session): Promise<URL[] | undefined> {
+  try {
+    return (await session.page(page)).links.map(({ url }) => new URL(url));
+  } catch (error) {
+    if (error instanceof DownloadError && error.code === 'not_found') return [];
+    return session.gap(new URL(page.pathname, page), error);
+  }
+}
+
+/**
+ * The meeting's page links a file that the API lacks, or keeps on a host that refuses programs. Such a file is known by
+ * the address of that page, since the API still gives it once the meeting is hidden.
+ */
+async function filesOf(own: Event, session: Session): Promise<SystemFile[]> {
+  const page = webUrl.safeParse(own.EventInSiteURL).data;
+  const isWanted = session.wants({ day: own.EventDate, body: own.EventBodyName });
+  const files: SystemFile[] = [];
+  let links: Promise<URL[] | undefined> | undefined;
+  for (const name of ['Minutes', 'Agenda'] as const) {
+    const [stated, status] = [own[`Event${name}File`], own[`Event${name}StatusName`]];
     const kind = name === 'Minutes' ? 'minutes' : 'agenda';
+    const isHidden = hidden.test(status) || hidden.test(own.EventAgendaStatusName);
     const stamp = own[`Event${name}LastPublishedUTC`];
-    return { url, name, kind, stamp, isDraft: /draft/i.test(status), isHidden: hidden.test(status) } as const;
-  });
+    const facts = { name, kind, stamp, isDraft: /draft/i.test(status), isHidden } as const;
+    const byPage = page && new URL(kind === 'agenda' ? `${page.href}&M=A` : page);
+    const held = [stated, byPage].find((each) => each && session.holds(each)) ?? undefined;
+    const isDue = kind === 'agenda' ? session.context.papers : own.EventDate <= today();
+    const needsPage = page && isWanted && isDue && !isHidden && !(stated && (await session.mayRequest(stated)));
+    if (needsPage) links ??= linksAt(page, session);
+    const found = needsPage ? await links : [];
+    const link = found?.find((url) => /View\.ashx$/i.test(url.pathname) && url.searchParams.get('M') === name[0]);
+    const url = link ?? stated;
+    if (url) files.push({ ...facts, url, address: held ?? (link && byPage) ?? url });
+    // A page that still links other files has lost this one. One that links none may be an error page.
+    else if (held && (!needsPage || found?.some(({ pathname }) => /View\.ashx$/i.test(pathname))))
+      files.push({ ...facts, url: held, isHidden: isHidden || !!needsPage });
+  }
+  return files;
 }
 
 async function attachmentsOf(root: URL, id: number, session: Session): Promise<SystemFile[]> {
   const url = at(root, `events/${id}/eventitems`, 'Attachments=1');
-  const all = (await session.json(url, items).catch((error: unknown) => session.gap(url, error))) ?? [];
-  return all
+  const all = (await session.part(url, () => session.json(url, z.array(z.unknown())))) ?? [];
+  return session
+    .valid(url, all, item)
     .flatMap((item) => item.EventItemMatterAttachments ?? [])
     .flatMap((each) => {
       const file = webUrl.safeParse(each.MatterAttachmentHyperlink).data;
@@ -111,11 +141,12 @@ export const legistar: AgendaSystem = {
   async *meetings({ root, bodyId }, session) {
     const body = bodyId && (await bodyAt(new URL(bodyId), session));
     const first = session.firstDay();
-    // Publishing its minutes changes an event, however old it is.
+    // Minutes may be published long after the meeting, and that often does not count as a change of the event.
     const changed = session.context.quick?.changedFrom;
     const filter = [
       first && `EventDate ge datetime'${first}'`,
       changed && `EventLastModifiedUtc ge datetime'${changed}'`,
+      changed && `EventMinutesLastPublishedUTC ge datetime'${changed}'`,
     ].filter(Boolean);
     const days = first && filter.join(' or ');
     const ofBody = body && `EventBodyName eq '${encodeURIComponent(body.replaceAll("'", "''"))}'`;
@@ -126,6 +157,7 @@ export const legistar: AgendaSystem = {
     const events = session.list(pageUrl(), event, async (url) => {
       const page = await session.json(url, z.array(z.unknown())).catch((error: unknown) => {
         if (read > 0 || !(error instanceof DownloadError) || error.code === 'unexpected_reply') throw error;
+        if (error.code === 'forbidden_by_robots') throw error;
         const hint = 'If the API knows this client by another name, give https://webapi.legistar.com/v1/NAME/events.';
         throw new DownloadError(error.code, `${error.message} ${hint}`);
       });
@@ -143,7 +175,10 @@ export const legistar: AgendaSystem = {
         title: `${own.EventBodyName} ${own.EventComment.slice(0, 30)}`,
         isHidden,
         isCancelled: cancelled.test(own.EventAgendaStatusName),
-        files: [...filesOf(own), ...(wantsMore ? await attachmentsOf(root, own.EventId, session) : [])],
+        files: [
+          ...(await filesOf(own, session)),
+          ...(wantsMore ? await attachmentsOf(root, own.EventId, session) : []),
+        ],
       };
     }
   },

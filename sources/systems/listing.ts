@@ -15,7 +15,7 @@ export async function listSystem(
   given: URL,
   context: WebContext,
 ): Promise<SourceListing | null> {
-  const session = new Session(system.name, context);
+  const session = new Session(system.name, context, given);
   const [entries, withdrawn] = [new Map<string, WebEntry>(), new Set<string>()];
   let meetings = 0;
   try {
@@ -24,6 +24,7 @@ export async function listSystem(
       const { hidden = [], open = [] } = Object.groupBy(meeting.files, ({ isHidden }) =>
         meeting.isHidden || isHidden ? 'hidden' : 'open',
       );
+      for (const file of open) session.own(file.url);
       for (const file of hidden) withdrawn.add(addressOf(file));
       // A joint meeting is listed under each of its bodies, and a report under each meeting that treats it.
       for (const entry of entriesOf({ ...meeting, files: open }))

@@ -116,17 +116,13 @@ async function filesOf(own: z.output<typeof meeting>, session: Session): Promise
 }
 
 async function* meetingsOf(council: z.output<typeof body>, session: Session): AsyncIterable<SystemMeeting> {
-  const names = new Map<string, string | undefined>();
-  const nameAt = async (url: URL): Promise<string | undefined> => {
-    if (!names.has(url.href)) {
-      const reply = await session.json(url, z.object({ name: optionalText })).catch((error: unknown) => {
-        // A committee that no longer exists leaves the name to the minutes.
-        if (!(error instanceof DownloadError && error.code === 'not_found')) throw error;
-      });
-      names.set(url.href, reply?.name);
-    }
-    return names.get(url.href);
-  };
+  const names = new Map<string, Promise<{ name?: string } | undefined>>();
+  const readCommittee = (url: URL): Promise<{ name?: string }> =>
+    session.json(url, z.object({ name: optionalText })).catch((error: unknown) => {
+      // A committee that is closed, or no longer exists, leaves the name to the minutes.
+      if (error instanceof DownloadError && ['not_found', 'sign_in'].includes(error.code)) return {};
+      throw error;
+    });
   const changed = session.context.quick?.changedFrom;
   let meetings: AsyncIterable<z.output<typeof meeting>> | z.output<typeof meeting>[] = listAt(
     council.meeting,
@@ -147,17 +143,20 @@ async function* meetingsOf(council: z.output<typeof body>, session: Session): As
     const found = await filesOf(own, session);
     if (found.length === 0) continue;
     if (!own.start) {
-      if (!own.deleted) session.gap(council.meeting, new DownloadError('unexpected_reply', 'A meeting has no day.'));
+      if (!own.deleted) session.doubt(council.meeting, 'A meeting has no day.');
       continue;
     }
+    const [url] = own.organization;
+    const committee = url ? await names.getOrInsertComputed(url.href, () => session.part(url, readCommittee)) : {};
     yield {
       day: own.start,
       title: own.name,
-      body: own.organization[0] && (await nameAt(own.organization[0])),
+      body: committee?.name,
       organization: council.name,
       isCancelled: own.cancelled === true,
       isHidden: own.deleted === true,
-      files: found,
+      // Without its body, the filters cannot judge a meeting, so its open files wait for the next update.
+      files: found.filter(({ isHidden }) => committee ?? (isHidden || own.deleted)),
     };
   }
 }
@@ -172,6 +171,11 @@ export const oparl: AgendaSystem = {
   },
 
   async *meetings({ root }, session) {
-    for (const council of await bodiesAt(root, session)) yield* meetingsOf(council, session);
+    for (const council of await bodiesAt(root, session))
+      try {
+        yield* meetingsOf(council, session);
+      } catch (error) {
+        session.gap(council.meeting, error);
+      }
   },
 };

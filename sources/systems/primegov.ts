@@ -26,6 +26,7 @@ const document = z.object({
   templateName: optionalText,
   compileOutputType: z.int(),
   publishStatus: z.int(),
+  publishDate: optionalText,
 });
 
 const meeting = z.object({
@@ -35,25 +36,39 @@ const meeting = z.object({
   documentList: z.array(document),
 });
 
-/** The formats of a document share its template. The PDF is taken if it is published. */
-function filesOf(root: URL, documents: readonly z.output<typeof document>[]): SystemFile[] {
-  return [...Map.groupBy(documents, ({ templateId }) => templateId).values()].flatMap((formats) => {
-    const open = formats.filter(({ publishStatus }) => publishStatus === published);
-    const taken = open.find(({ compileOutputType }) => compileOutputType === pdf) ?? open[0];
-    return formats
-      .filter((each) => each === taken || !open.some((other) => other.compileOutputType === each.compileOutputType))
-      .map((each) => ({
-        url: new URL(
-          `Public/CompiledDocument?meetingTemplateId=${each.templateId}&compileOutputType=${each.compileOutputType}`,
-          root,
-        ),
-        name: each.templateName.replace(/^HTML /, '').replace(/\bJournal\b/, 'Minutes (Journal)'),
-        kind: undefined,
-        stamp: String(each.id),
-        isHidden: each !== taken,
-        mayBePage: each.compileOutputType !== pdf,
-      }));
-  });
+type Document = z.output<typeof document>;
+
+const nameOf = ({ templateName }: Document): string =>
+  templateName.replace(/^HTML? /i, '').replace(/\bJournal\b/, 'Minutes (Journal)');
+
+/** "HTM Minutes" and "Summary Minutes" are editions of a meeting's "Minutes". "Housing Authority Minutes" are others. */
+const edition = /\b(?:html?|pdf|draft|final|approved|official|signed|summary|action|meeting|journal)\b|\W/gi;
+const workOf = (each: Document): string =>
+  /minutes/i.test(nameOf(each)) ? nameOf(each).replace(edition, '').toLowerCase() : String(each.templateId);
+
+/** The lowest is taken: a whole, final PDF if there is one. */
+const rankOf = ({ templateName, compileOutputType, templateId }: Document): string =>
+  [/draft/i, /summary|action/i].map((word) => Number(word.test(templateName))).join('') +
+  `${Number(compileOutputType !== pdf)}${Number(/\bhtml?\b/i.test(templateName))}${templateId}`;
+
+/** One edition and format of each document, and those that are not published. */
+function filesOf(root: URL, documents: readonly Document[]): SystemFile[] {
+  const urlOf = ({ templateId, compileOutputType }: Document): string =>
+    `Public/CompiledDocument?meetingTemplateId=${templateId}&compileOutputType=${compileOutputType}`;
+  const open = documents
+    .filter(({ publishStatus }) => publishStatus === published)
+    .sort((one, other) => rankOf(one).localeCompare(rankOf(other), 'en'));
+  const taken = [...Map.groupBy(open, workOf).values()].flatMap((editions) => editions.slice(0, 1));
+  const hidden = documents.filter((each) => !open.some((other) => urlOf(other) === urlOf(each)));
+  return [...taken, ...hidden].map((each) => ({
+    url: new URL(urlOf(each), root),
+    name: nameOf(each),
+    kind: undefined,
+    // A document that is published again keeps its id.
+    stamp: `${each.id}${each.publishDate}`,
+    isHidden: hidden.includes(each),
+    mayBePage: each.compileOutputType !== pdf,
+  }));
 }
 
 export const primeGov: AgendaSystem = {
@@ -70,7 +85,11 @@ export const primeGov: AgendaSystem = {
   async *meetings({ root, bodyId }, session) {
     const read = async (name: string): Promise<z.output<typeof meeting>[]> => {
       const url = new URL(`api/v2/PublicPortal/${name}`, root);
-      return session.valid(url, await session.json(url, z.array(z.unknown())), meeting);
+      return session.valid(
+        url,
+        (await session.part(url, () => session.json(url, z.array(z.unknown())))) ?? [],
+        meeting,
+      );
     };
     const last = Math.max(earliestYear, Number(session.firstDay()?.slice(0, 4) ?? 0));
     const thisYear = new Date().getFullYear();

@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises';
 import * as z from 'zod';
 import { sourceLimits } from '#pipeline/readers/formats/limits.ts';
-import { type PortalPage, portalPage } from '#pipeline/readers/formats/messages.ts';
+import { type Operation, type PortalPage, portalPage } from '#pipeline/readers/formats/messages.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isWanted } from '../filters.ts';
 import type { Gap, WebContext } from '../source.ts';
@@ -12,10 +12,12 @@ import { DownloadError, failureAt } from '../web/failures.ts';
 import { save } from '../web/responses.ts';
 
 /** The largest recorded reply, a meeting with pictures, has 0.6 MB. A thousand events of Legistar have about 1.5 MB. */
-const limits = { replyBytes: 32 * 2 ** 20, pagesOfList: 2_000 };
+const limits = { replyBytes: 32 * 2 ** 20, pagesOfList: 2_000, gapsOfCode: 100 };
 
 /** After every day. */
 export const never = '9999';
+
+export const today = (): string => new Date().toLocaleDateString('sv');
 
 /** The day as it is written. The systems give local time, even where they end it with Z. */
 export const localDay = z
@@ -26,7 +28,15 @@ export const optionalText = z
   .string()
   .nullish()
   .transform((text) => text?.trim() ?? '');
+/** For a reply that lacks an empty list, or gives a single entry without one. */
+export const listOf = <Value>(item: z.ZodType<Value>): z.ZodType<Value[]> =>
+  z.preprocess((value) => (value ? [value].flat() : []), z.array(item));
 export const webUrl = z.url({ protocol: /^https?$/ }).transform((address) => new URL(address));
+
+interface Facts {
+  readonly day: string;
+  readonly body: string;
+}
 
 export class Session {
   readonly gaps: Gap[] = [];
@@ -38,10 +48,32 @@ export class Session {
   readonly skipped: { meetings?: string | undefined; attachments?: string | undefined } = {};
   readonly context: WebContext;
   readonly #name: string;
+  readonly #isPermitted: boolean;
 
-  constructor(name: string, context: WebContext) {
+  constructor(name: string, context: WebContext, given: URL) {
     this.#name = name;
     this.context = context;
+    this.#isPermitted = context.client.isPermitted(given);
+  }
+
+  /** A permission for the portal also covers the hosts on which its system keeps its replies and files. */
+  own(url: URL): URL {
+    if (this.#isPermitted) this.context.client.permit(url);
+    return url;
+  }
+
+  async mayRequest(url: URL): Promise<boolean> {
+    return (await this.context.client.refusalOf(this.own(url))) === null;
+  }
+
+  /** True if an earlier import got a file under this address. */
+  holds(address: URL): boolean {
+    return this.context.isFile(withoutSecrets(address));
+  }
+
+  /** False for a meeting that the filters leave out, and that is therefore worth no request. */
+  wants({ day, body }: Facts): boolean {
+    return isWanted({ address: '', name: '', day, body }, this.context);
   }
 
   /** For a system that can select by day: the first one to ask for, if not all are needed. */
@@ -52,14 +84,14 @@ export class Session {
   }
 
   /** Attachments cost a request for each meeting. */
-  wantsAttachments({ day, body }: { readonly day: string; readonly body: string }): boolean {
+  wantsAttachments(meeting: Facts): boolean {
     const { papers, quick } = this.context;
     this.skipped.attachments = papers ? quick?.meetingsFrom : never;
-    return day >= (this.skipped.attachments ?? '') && isWanted({ address: '', name: '', day, body }, this.context);
+    return meeting.day >= (this.skipped.attachments ?? '') && this.wants(meeting);
   }
 
   async json<Value>(url: URL, schema: z.ZodType<Value>): Promise<Value> {
-    const response = await this.context.client.request(url, { headers: { accept: 'application/json' } });
+    const response = await this.context.client.request(this.own(url), { headers: { accept: 'application/json' } });
     const bytes = await bytesOf(response, limits.replyBytes);
     if (bytes.length > limits.replyBytes) throw this.#error(`is larger than ${limits.replyBytes / 2 ** 20} MB`);
     this.pages += 1;
@@ -91,7 +123,7 @@ export class Session {
     });
   }
 
-  /** The items of a paged list. `read` gives those of one page, and the address of the next. */
+  /** The items of a paged list. `read` gives those of one page, and the next address. A fault after the first is a gap. */
   async *list<Value>(
     first: URL,
     schema: z.ZodType<Value>,
@@ -99,26 +131,51 @@ export class Session {
   ): AsyncIterable<Value> {
     const seen = new Set<string>();
     for (let url: URL | null | undefined = first; url;) {
-      const { items, next }: Awaited<ReturnType<typeof read>> = await read(url);
+      const page: Awaited<ReturnType<typeof read>> | undefined = await (seen.size ? this.part(url, read) : read(url));
+      if (!page) return;
+      const { items, next }: Awaited<ReturnType<typeof read>> = page;
       const ends = JSON.stringify([items[0], items.at(-1)]);
-      if (seen.has(ends) && items.length > 0) throw this.#error('repeats a page of its list');
+      if (seen.has(ends) && items.length > 0) return this.gap(url, this.#error('repeats a page of its list'));
       yield* this.valid(url, items, schema);
       if (seen.add(ends).add(url.href).size > 2 * limits.pagesOfList || (next && seen.has(next.href)))
-        throw this.#error('has a list without an end');
+        return this.gap(url, this.#error('has a list without an end'));
       url = next;
     }
   }
 
-  /** The sandbox reads it. */
-  async page(url: URL): Promise<PortalPage> {
+  /** A part that cannot be read is a gap, and does not cost the others. */
+  part<Value>(url: URL, read: (url: URL) => Promise<Value>): Promise<Value | undefined> {
+    return read(url).catch((error: unknown) => this.gap(url, error));
+  }
+
+  page(url: URL): Promise<PortalPage> {
+    return this.#sandboxed(url, sourceLimits.textBytes, (address) => ({ kind: 'portal-page', address }), portalPage);
+  }
+
+  /** Elements and attributes become fields, and repeated elements a list. */
+  async xml<Value>(url: URL, schema: z.ZodType<Value>): Promise<Value> {
+    return this.parsed(
+      await this.#sandboxed(url, limits.replyBytes, () => ({ kind: 'xml-reply' }), z.unknown()),
+      schema,
+    );
+  }
+
+  async #sandboxed<Value>(
+    url: URL,
+    maxBytes: number,
+    operationAt: (address: string) => Operation,
+    result: z.ZodType<Value>,
+  ): Promise<Value> {
     const { client, converter } = this.context;
-    const response = await client.request(url);
+    const response = await client.request(this.own(url));
     const file = converter.temporaryFile();
     try {
-      await save(response, file, sourceLimits.textBytes);
+      await save(response, file, maxBytes);
       this.pages += 1;
-      return await converter.run(file, { kind: 'portal-page', address: response.url }, portalPage);
+      return await converter.run(file, operationAt(response.url), result);
     } catch (error) {
+      if (error instanceof DownloadError && error.code === 'too_large')
+        throw this.#error(`is larger than ${maxBytes / 2 ** 20} MB`);
       const isOfPage = error instanceof MinutebookError && ['not_pdf', 'limit'].includes(error.code);
       throw isOfPage ? this.#error('cannot be read') : error;
     } finally {
@@ -136,10 +193,16 @@ export class Session {
     }
   }
 
+  /** A gap for a reply that is valid, but seems to lack something. */
+  doubt(url: URL, message: string): undefined {
+    return this.gap(url, new DownloadError('unexpected_reply', message));
+  }
+
   /** Notes each cause once for an address. Rethrows an error that is no DownloadError. */
   gap(url: URL, error: unknown): undefined {
     const gap = failureAt(withoutSecrets(url), error);
-    if (!this.gaps.some(({ address, code }) => address === gap.address && code === gap.code))
+    const alike = this.gaps.filter(({ code }) => code === gap.code);
+    if (alike.length < limits.gapsOfCode && !alike.some(({ address }) => address === gap.address))
       this.gaps.push({ ...gap, isGap: true });
   }
 

@@ -8,6 +8,10 @@ export interface Location {
   readonly root: URL;
   /** How the system identifies the one body that the address is about. */
   readonly bodyId?: string | null | undefined;
+  /** The same for one meeting. */
+  readonly meetingId?: string | undefined;
+  /** The page is not about meetings, so a link to it does not lead to the system's minutes. */
+  readonly isAside?: boolean;
   /** True if only a reply can tell that the system is there. */
   readonly isGuess?: boolean;
   /** Of a guess: its address is like the system's, so a refusal or an outage is taken for the system's. */

@@ -63,6 +63,8 @@ export class WebClient {
   readonly #passwords = new Map<string, string>();
   /** Those of the addresses that the user gave, if private ones are allowed. */
   readonly #ranges = new Set<Awaited<ReturnType<typeof rangeOf>>>();
+  /** The hosts whose robots.txt forbids nothing, by their owner's permission, and the addresses that gave them. */
+  readonly #permitted = { hosts: new Set<string>(), addresses: new Set<string>() };
   #turn: Turn | undefined;
 
   constructor(options: ClientOptions) {
@@ -73,6 +75,27 @@ export class WebClient {
   async startAt(given: readonly URL[]): Promise<void> {
     const { allowPrivateAddresses, network = systemNetwork } = this.#options;
     for (const url of allowPrivateAddresses ? given : []) this.#ranges.add(await rangeOf(url, network));
+  }
+
+  /** Lifts the bans of robots.txt for the host of this address, and for the hosts that it redirects to. */
+  permit(url: URL): void {
+    this.#permitted.hosts.add(url.host);
+    this.#permitted.addresses.add(url.href);
+  }
+
+  isPermitted({ host }: URL): boolean {
+    return this.#permitted.hosts.has(host);
+  }
+
+  /** Why a request for this address would fail, as far as robots.txt and the guard tell. It requests only robots.txt. */
+  async refusalOf(url: URL): Promise<DownloadError | null> {
+    try {
+      await this.#admit(this.#withoutPassword(url), true);
+      return null;
+    } catch (error) {
+      if (error instanceof DownloadError) return error;
+      throw error;
+    }
   }
 
   /** Follows redirects. The status is 2xx or 304; anything else rejects with a DownloadError. */
@@ -89,18 +112,11 @@ export class WebClient {
   }
 
   async #follow(start: URL, request: Request, obeysRobots: boolean): Promise<Response> {
-    let url = new URL(start);
+    let url = start;
     for (let redirects = 0; redirects <= limits.redirects; redirects++) {
-      if (url.username) {
-        const password = Buffer.from(`${decoded(url.username)}:${decoded(url.password)}`);
-        this.#passwords.set(url.origin, `Basic ${password.toString('base64')}`);
-      }
-      Object.assign(url, { username: '', password: '' });
-      const site = await this.#siteOf(url);
-      if (site.outage) throw site.outage;
-      if (obeysRobots && (await this.#robotsOf(site, url)).forbids(url))
-        throw new DownloadError('forbidden_by_robots', `The robots.txt of ${url.host} forbids this address.`);
-      const response = await this.#send(site, url, request);
+      url = this.#withoutPassword(url);
+      if (this.#permitted.addresses.has(start.href)) this.#permitted.hosts.add(url.host);
+      const response = await this.#send(await this.#admit(url, obeysRobots), url, request);
       const location = [301, 302, 303, 307, 308].includes(response.status) && response.headers.get('location');
       if (!location) return response;
       await discard(response);
@@ -116,6 +132,24 @@ export class WebClient {
       url = next;
     }
     throw new DownloadError('sign_in', 'The site redirects without end. It may need cookies or a sign-in.');
+  }
+
+  /** Keeps the password for the requests to its origin. */
+  #withoutPassword(url: URL): URL {
+    if (url.username) {
+      const password = Buffer.from(`${decoded(url.username)}:${decoded(url.password)}`);
+      this.#passwords.set(url.origin, `Basic ${password.toString('base64')}`);
+    }
+    return Object.assign(new URL(url), { username: '', password: '' });
+  }
+
+  /** A permitted host's robots.txt is read too, for its Crawl-delay. */
+  async #admit(url: URL, obeysRobots: boolean): Promise<Site> {
+    const site = await this.#siteOf(url);
+    if (site.outage) throw site.outage;
+    if (obeysRobots && (await this.#robotsOf(site, url)).forbids(url) && !this.isPermitted(url))
+      throw new DownloadError('forbidden_by_robots', `The robots.txt of ${url.host} forbids this address.`);
+    return site;
   }
 
   async #siteOf(url: URL): Promise<Site> {

@@ -12,7 +12,8 @@ const advice: Readonly<Record<DownloadCode, string>> = {
   no_minutes: 'Check the portal in a browser. With --papers, its agendas are taken too.',
   unexpected_reply: `The agenda system may have changed, or be out of order. If it lasts, report it with this address. ${saveThem}`,
   not_a_document: 'Open the address in a browser. If it shows the document, save it and import the file.',
-  forbidden_by_robots: `Ask the owner of the site to allow minutebook. ${saveThem}`,
+  forbidden_by_robots:
+    "Ask the publisher to allow minutebook, or save the documents with a browser and import their folder. If you run the site or have its owner's permission, give --with-permission, or tick that in the app.",
   private_address:
     'Import this address itself with the command line, or let the administrator allow private addresses.',
   too_large: 'For a document, raise the limit, as in --limit fileBytes=2GB.',
@@ -48,6 +49,42 @@ export class DownloadError extends Error {
 export function failureAt(address: string, error: unknown): FailedDownload {
   if (!(error instanceof DownloadError)) throw error;
   return { address, code: error.code, message: error.message, advice: error.details.advice ?? advice[error.code] };
+}
+
+/**
+ * Replaces all that robots.txt forbids with one failure of the source, which is a gap if the source gives anything else.
+ * Those that are gaps themselves, or of the source's own address, are pages, and hide an unknown number of documents.
+ */
+export function withOneBan(source: string, failures: readonly FailedDownload[], state: BanState): FailedDownload[] {
+  const { bans = [], others = [] } = Object.groupBy(failures, ({ code }) =>
+    code === 'forbidden_by_robots' ? 'bans' : 'others',
+  );
+  const [first] = bans;
+  if (!first) return others;
+  const count = bans.filter(({ isGap, address }) => !isGap && address !== source).length;
+  const documents = `${count.toLocaleString('en')} ${count === 1 ? 'document' : 'documents'}`;
+  const subject = count === 0 ? 'reading the minutes' : count < bans.length ? `${documents} and more` : documents;
+  const example = first.address === source ? '' : `, as at ${first.address}`;
+  const message = first.message.replace('this address', () => subject + example);
+  const own = state.withPermission && {
+    advice: `Your permission covers only the hosts of this source. If you have it for that site too, import its own address. ${saveThem}`,
+  };
+  return [
+    ...others,
+    {
+      code: first.code,
+      advice: first.advice,
+      address: source,
+      message,
+      ...own,
+      ...(state.hasOthers && { isGap: true }),
+    },
+  ];
+}
+
+interface BanState {
+  readonly hasOthers: boolean;
+  readonly withPermission?: boolean | undefined;
 }
 
 export function statusError({ status, url }: { readonly status: number; readonly url: string }): DownloadError {

@@ -5,6 +5,7 @@ interface StandInItem {
   title: string;
   text: string;
   decision?: string;
+  caseNumber?: string;
   attachments?: string[];
 }
 
@@ -92,10 +93,10 @@ const replyOf = (meeting: StandInMeeting) => ({
       ParticipationCancelled: at === 3,
     })),
   },
-  Dagsordenpunkter: meeting.items.map(({ title, text, decision, attachments = [] }, at) => ({
+  Dagsordenpunkter: meeting.items.map(({ title, text, decision, caseNumber, attachments = [] }, at) => ({
     Punktnummer: String(at + 1),
     Navn: title,
-    SagsNummer: `2${meeting.id.at(-1)}-00${meeting.id.charCodeAt(0)}${at}1`,
+    SagsNummer: caseNumber ?? `2${meeting.id.at(-1)}-00${meeting.id.charCodeAt(0)}${at}1`,
     IsOpen: false,
     Felter: [
       {

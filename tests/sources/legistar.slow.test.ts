@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { legistar } from '#sources/systems/legistar.ts';
 
+import { startMock } from '../servers/mock.ts';
 import { list, listAt, quick, serve } from './systems.ts';
 
 describe('Legistar', () => {
@@ -50,6 +51,69 @@ describe('Legistar', () => {
     expect(all.withdrawn).toEqual([`${url}/Advice.pdf`, `${url}/m2.pdf`, `${url}/a2.pdf`]);
   });
 
+  const view = (kind: string, id: unknown) => `/View.ashx?M=${kind}&ID=${id}&GUID=A1`;
+  const detail = (id: unknown, ...kinds: string[]) => kinds.map((kind) => `<a href="${view(kind, id)}">x</a>`).join('');
+
+  it("takes from a meeting's page the minutes that the API lacks, or keeps where robots.txt forbids", async () => {
+    const files = await serve({ '/robots.txt': () => 'User-agent: *\nDisallow: /' });
+    const { url, requests } = await serve({
+      '/v1/elm/events': ({ origin }) => [
+        event(origin, 1, { EventMinutesFile: `${files.url}/1.pdf` }),
+        event(origin, 2, { EventMinutesFile: null }),
+        event(origin, 3, { EventMinutesFile: null }),
+        event(origin, 4),
+        event(origin, 5, { EventMinutesFile: null, EventAgendaStatusName: 'Hidden' }),
+        event(origin, 6, { EventMinutesFile: null, EventDate: '2999-01-01' }),
+        event(origin, 7, { EventMinutesFile: null, EventBodyName: 'Youth Board' }),
+      ],
+      '/MeetingDetail.aspx': ({ searchParams }) => {
+        const id = searchParams.get('LEGID');
+        return id === '3' ? detail(id, 'A') : detail(id, 'A', 'MADA', 'M');
+      },
+    });
+    const { entries, codes } = await list(`${url}/v1/elm/events`, { exclude: ['youth'] });
+    expect([entries.map((each) => each.url.href), codes]).toEqual([
+      [`${url}/m4.pdf`, url + view('M', 2), url + view('M', 1)],
+      [],
+    ]);
+    expect(requests.flatMap((each) => each.url.searchParams.get('LEGID') ?? [])).toEqual(['1', '2', '3']);
+    expect(files.requests.map((each) => each.url.pathname)).toEqual(['/robots.txt']);
+  });
+
+  it.each([
+    ['the API gets the file', {}, ['M'], 'listed'],
+    ['the meeting is hidden', { EventMinutesFile: null, EventAgendaStatusName: 'Hidden' }, ['M'], 'withdrawn'],
+    ['the page loses the link', { EventMinutesFile: null }, ['A'], 'withdrawn'],
+    ['the page shows an error', { EventMinutesFile: null }, [], 'unknown'],
+  ])('knows minutes from a page again when %s', async (_, others, kinds, state) => {
+    const { url } = await serve({
+      '/v1/elm/events': ({ origin }) => [event(origin, 1, others)],
+      '/MeetingDetail.aspx': () => `<p>Details</p>${detail(1, ...kinds)}`,
+    });
+    const page = `${url}/MeetingDetail.aspx?LEGID=1`;
+    const { entries, withdrawn } = await list(`${url}/v1/elm/events`, { isFile: (address) => address === page });
+    expect([entries.map(({ address }) => address), withdrawn?.includes(page)]).toEqual([
+      state === 'listed' ? [page] : [],
+      state === 'withdrawn',
+    ]);
+  });
+
+  it('has one gap for pages that fail, and still lists the files of the API', async () => {
+    const { url } = await startMock(({ url: { pathname, origin } }) =>
+      pathname === '/v1/elm/events'
+        ? { body: [1, 2, 3].map((id) => event(origin, id, id > 1 ? { EventMinutesFile: null } : {})) }
+        : { status: pathname === '/MeetingDetail.aspx' ? 500 : 404 },
+    );
+    expect(await list(`${url}/v1/elm/events`)).toMatchObject({ rows: [expect.any(String)], codes: ['unavailable'] });
+  });
+
+  it('says what to give if the API does not know the client', async () => {
+    const { url } = await serve({});
+    expect((await list(`${url}/v1/elm/events`)).gaps).toMatchObject([
+      { message: expect.stringContaining('another name') },
+    ]);
+  });
+
   it('reads every page, takes the newest, and reports the rest', async () => {
     const { url } = await serve({
       '/v1/elm/events': ({ origin, searchParams }) =>
@@ -83,7 +147,7 @@ describe('Legistar', () => {
     const { url, requests } = await serve({ '/v1/elm/events': () => [] });
     const found = await list(`${url}/v1/elm/events`, { quick });
     expect(requests.at(-1)?.url.searchParams.get('$filter')).toBe(
-      "EventDate ge datetime'2024-01-01' or EventLastModifiedUtc ge datetime'2024-06-20'",
+      "EventDate ge datetime'2024-01-01' or EventLastModifiedUtc ge datetime'2024-06-20' or EventMinutesLastPublishedUTC ge datetime'2024-06-20'",
     );
     expect([found.codes, found.covers?.({ day: '2023-12-31' }), found.covers?.({ day: '2024-01-01' })]).toEqual([
       [],

@@ -55,12 +55,22 @@ const cases: Record<string, (target: string) => Replies> = {
     },
     '/vis/pdf/bilag/2': `<html><iframe src="${target}"></iframe>`,
   }),
+  "a link on a meeting's page of Legistar": (target) => ({
+    ...legistar({ EventInSiteURL: `${portal}/MeetingDetail.aspx` }),
+    '/MeetingDetail.aspx': `<a href="${target}/View.ashx?M=M">Minutes</a>`,
+  }),
+  "a meeting's page of Legistar": (target) => legistar({ EventInSiteURL: target }),
+  'printed minutes of ModernGov': (target) => ({
+    '/ieListMeetings.aspx?CId=1': '',
+    '/ieListMeetings.aspx': '<a href="ieListDocuments.aspx?CId=1&MId=1">11 Mar 2024</a>',
+    '/ieListDocuments.aspx': `<title>Agenda for Cabinet on Monday 11 March 2024</title><a href="${target}/documents/g1/m.pdf?T=1">x</a>`,
+  }),
   'a file of CivicPlus': (target) => ({
     '/AgendaCenter': `<div id="cat1"><table><tr class="catAgendaRow"><td><a href="${target}/ViewFile/Minutes/_03112024-1">x</a>`,
   }),
 };
 
-async function failuresOf(replies: Replies) {
+async function failuresOf(replies: Replies, withPermission = false) {
   const { url, requests } = await startMock(({ url: { pathname } }) => {
     if (pathname === '/robots.txt') return { body: 'User-agent: *\nDisallow: /target' };
     const body = pathname === '/a.pdf' ? '%PDF-1.4 %%EOF' : replies[pathname];
@@ -77,7 +87,7 @@ async function failuresOf(replies: Replies) {
   const client = new WebClient({ allowPrivateAddresses: false, network, signal: new AbortController().signal });
   const converter = await acquireConverter();
   try {
-    const context = { client, converter, depth: 0, maxDocuments: 9, papers: true, isFile: () => false };
+    const context = { client, converter, depth: 0, maxDocuments: 9, papers: true, withPermission, isFile: () => false };
     const { entries, gaps } = await listAddress(new URL(Object.keys(replies)[0] ?? '', portal), context);
     const failures = [...gaps];
     for (const entry of entries)
@@ -99,5 +109,6 @@ it.each(Object.entries(cases))('checks %s', async (_, repliesTo) => {
     await failuresOf(repliesTo(`${portal}/target`)),
   ];
   expect(inner).toEqual({ codes: expect.arrayContaining(['private_address']), reached: [] });
+  expect(await failuresOf(repliesTo('http://inner.invalid/x'), true)).toEqual(inner);
   expect(forbidden).toEqual({ codes: expect.arrayContaining(['forbidden_by_robots']), reached: [] });
 });

@@ -53,6 +53,29 @@ it('lists FirstAgenda, makes documents of its replies, and remembers the filters
   );
 });
 
+it('keeps the attachments and case numbers that FirstAgenda states', async () => {
+  const { council } = danishMeetings();
+  const attachments = [
+    'Bilag 1. Kort - endelig version (2).pdf',
+    '2. Notat om stiens forløb mellem skolen og hallen, med bemærkninger fra lodsejerne langs Mosevej og forvaltningens svar på hver af dem',
+    'Godkendt',
+    'Pris & <vilkår> 23-004711',
+  ];
+  const item = { text: 'Stien er lang.', decision: 'Godkendt.' };
+  council.items = [
+    { ...item, title: 'Lokalplan LP21-0042 for Mosevej', caseNumber: '2023 - 17', attachments },
+    { ...item, title: 'Ny hal', caseNumber: '2022-23' },
+  ];
+  const portal = await startFirstAgenda([council]);
+  const { must, column } = clerkIn();
+  await must('import', portal.url, '--already-public');
+  expect(await column('select case_number from items order by number')).toEqual(['2023 - 17', '2022-23']);
+  const rows = await must('query', 'select name, url from attachments order by id', '--format', 'json');
+  expect(JSON.parse(rows)).toEqual(
+    attachments.map((name, at) => ({ name, url: `${portal.url}vis/pdf/bilag/a1-0-${at}` })),
+  );
+});
+
 it('takes the attachments of open items with --papers', async () => {
   const portal = await startFirstAgenda([danishMeetings().council], (id) =>
     plainPdf([`Notat ${id}`, 'Stien er lang.']),

@@ -19,6 +19,12 @@ it.each([
   ['https://example.org/AgendaCenter/City-Council-2', 'CivicPlus https://example.org/AgendaCenter 2'],
   ['https://dagsordener-referater.elmeby.dk/', 'FirstAgenda https://dagsordener-referater.elmeby.dk/'],
   ['https://example.org/webservice/oparl/v1.0/system', 'OParl https://example.org/webservice/oparl/v1.0/system'],
+  ['https://udvalg.elmeby.dk/vis?Referat-Byraadet&id=a1', 'FirstAgenda https://udvalg.elmeby.dk/ a1'],
+  ['https://elmfield.moderngov.co.uk/', 'ModernGov https://elmfield.moderngov.co.uk/'],
+  ['https://example.org/democracy/mgWebService.asmx?WSDL', 'ModernGov https://example.org/democracy/'],
+  ['https://example.org/ieListMeetings.aspx?CommitteeId=7', 'ModernGov https://example.org/ 7'],
+  ['https://example.org/mgConvert2PDF.aspx?ID=1', undefined],
+  ['https://example.org/mgUserInfo.aspx?UID=1', undefined],
   ['https://elmfield.legistar.com/View.ashx?M=M&ID=1', undefined],
   ['https://example.org/AgendaCenter/ViewFile/Minutes/_02222022-449', undefined],
   ['https://www.primegov.com/', undefined],
@@ -122,6 +128,35 @@ it('PrimeGov: reads all years, and takes one format of each document', async () 
   expect(requests.at(-1)?.url.search).toBe('?year=2021');
 });
 
+it('PrimeGov: takes one edition of the minutes, sees it published again, and outlasts a bad year', async () => {
+  let publishDate = '2024-03-20T10:00:00';
+  const names = ['HTM Minutes', 'Summary Minutes', 'Draft Minutes', 'Minutes', 'Housing Authority Minutes'];
+  const documentList = () =>
+    names.map((templateName, id) => ({
+      id,
+      templateId: id,
+      templateName,
+      compileOutputType: 1,
+      publishStatus: 1,
+      publishDate,
+    }));
+  const { url } = await serve({
+    '/api/v2/PublicPortal/ListUpcomingMeetings': () => [],
+    '/api/v2/PublicPortal/ListArchivedMeetings': ({ search }) =>
+      ({
+        '?year=2025': '<h1>Error</h1>',
+        '?year=2024': [{ date: 'soon' }, { date: 'Mar 5, 2024', title: 'City Council', documentList: documentList() }],
+      })[search] ?? [],
+  });
+  const look = () => list(`${url}/api/v2/PublicPortal/ListArchivedMeetings`, { from: '2024-01-01' });
+  const { entries, codes } = await look();
+  expect(entries.map(({ name }) => name)).toEqual(['2024-03-05 Minutes', '2024-03-05 Housing Authority Minutes']);
+  expect(codes).toEqual(['unexpected_reply', 'unexpected_reply']);
+  publishDate = '2024-04-02T09:00:00';
+  const [again] = (await look()).entries;
+  expect([again?.address === entries[0]?.address, again?.stamp === entries[0]?.stamp]).toEqual([true, false]);
+});
+
 it.each([
   ['Cancelled - Regular Planning Commission Meeting (Hybrid)', 'Planning Commission'],
   ['Board of Supervisors Special Meeting', 'Board of Supervisors'],
@@ -212,6 +247,39 @@ describe('OParl', () => {
     });
   });
 
+  it('loses only a part to a closed committee, a closed body, a bad meeting and a page that repeats', async () => {
+    const { url } = await startMock(({ url: { pathname, origin, searchParams } }) => {
+      const held = (day: number, committee: string) =>
+        meeting(origin, day, {
+          organization: [`${origin}/${committee}`],
+          resultsProtocol: file(origin, `Protokoll ${day}`),
+        });
+      const bodies = ['closed', 'meetings'].map((path) => ({
+        type: type('Body'),
+        name: path,
+        meeting: `${origin}/${path}`,
+      }));
+      const body = {
+        '/oparl/system': { type: type('System'), body: `${origin}/bodies` },
+        '/bodies': { data: bodies, links: { next: `${origin}/bodies?page=${Number(searchParams.get('page')) + 1}` } },
+        '/meetings': [held(11, 'closed'), { type: 'Other' }, held(12, 'broken'), held(13, 'rat')],
+        '/rat': { name: 'Rat' },
+      }[pathname];
+      return body ? { body } : { status: { '/closed': 401, '/broken': 500 }[pathname] ?? 404 };
+    });
+    const { entries, gaps } = await list(`${url}/oparl/system`);
+    expect(entries.map(({ day, supplied }) => [day, supplied?.body])).toEqual([
+      ['2023-06-13', 'Rat'],
+      ['2023-06-11', undefined],
+    ]);
+    expect(gaps.map(({ address, code }) => `${address.replace(url, '')} ${code}`)).toEqual([
+      '/bodies?page=1 unexpected_reply',
+      '/closed sign_in',
+      '/meetings unexpected_reply',
+      '/broken unavailable',
+    ]);
+  });
+
   it('is recognised by its reply at any address', async () => {
     const { url } = await server(({ origin }) => [meeting(origin, 11, { resultsProtocol: file(origin, 'Protokoll') })]);
     expect((await list(`${url}/start`)).rows).toEqual(['2023-06-11 Rat der Stadt minutes']);
@@ -230,7 +298,10 @@ it('CivicPlus: gets the other years from the search, and names one that it lacks
     '/AgendaCenter': () =>
       `<title>Agenda Center • Elmfield, OR • CivicEngage</title>${section(2, 'City Council', [2022, 2021], 2022)}${section(3, 'Tree Board', [2021, 2020], 2021)}`,
     '/AgendaCenter/Search/': ({ searchParams }) =>
-      searchParams.get('startDate') === '01/01/2021' ? section(2, 'City Council', [], 2021) : '<p>None</p>',
+      ({
+        '02/01/2022': section(2, 'City Council', [], 2022),
+        '02/01/2021': section(2, 'City Council', [], 2021) + section(3, 'Tree Board', [], 2021),
+      })[searchParams.get('startDate') ?? ''] ?? '<p>None</p>',
   });
   const { rows, gaps, leftOut, entries } = await list(`${url}/AgendaCenter`);
   expect(rows.toSorted()).toEqual([
@@ -242,6 +313,66 @@ it('CivicPlus: gets the other years from the search, and names one that it lacks
   expect(gaps).toMatchObject([{ message: expect.stringContaining('2020 for Tree Board') }]);
   const one = await list(`${url}/AgendaCenter/City-Council-2`);
   expect([one.rows.length, one.codes]).toEqual([2, []]);
+});
+
+describe('CivicPlus, whose search drops rows', () => {
+  const rowOf = (day: string, id: number) =>
+    `<tr class="catAgendaRow"><td><a href="/AgendaCenter/ViewFile/Minutes/_${day.replaceAll('/', '')}-${id}">x</a>`;
+  const section = (rows: string[]) =>
+    `<div id="cat1"><h2>Council</h2><a href="javascript:changeYear(2021, 1)">2021</a><table>${rows.join('')}</table></div>`;
+  const centre = (days: string[], most: number, shown: string[] = []) =>
+    serve({
+      '/AgendaCenter': () => section(shown.map(rowOf)),
+      '/AgendaCenter/Search/': ({ searchParams }) => {
+        const [start, end] = [searchParams.get('startDate') ?? '', searchParams.get('endDate') ?? ''];
+        return section(days.flatMap((day, id) => (day >= start && day <= end ? rowOf(day, id) : [])).slice(0, most));
+      },
+    });
+
+  it('asks by the month, and in shorter ranges where that gives many', async () => {
+    const days = Array.from({ length: 150 }, (_, at) => `03/${10 + (at % 20)}/2021`);
+    const { url } = await centre([...days, '12/31/2021'], 120);
+    const { entries, codes } = await list(`${url}/AgendaCenter`);
+    expect([entries.length, codes]).toEqual([151, []]);
+  });
+
+  it.each([
+    ['one day may be cut short', Array(130).fill('03/10/2021'), 120, [], /cut its 120 rows/],
+    ['the first page shows more', ['03/10/2021', '03/11/2021'], 1, ['03/10/2021', '03/11/2021'], /lacks .* Council/],
+    ['a row has no day', ['03/10/2021'], 9, ['03/10/2021', '13/45/2021'], /no valid day/],
+  ])('has a gap where %s', async (_, days, most, shown, message) => {
+    const { entries, gaps } = await list(`${(await centre(days, most, shown)).url}/AgendaCenter`);
+    expect([entries.length > 0, gaps]).toMatchObject([
+      true,
+      [{ isGap: true, message: expect.stringMatching(message) }],
+    ]);
+  });
+
+  it('has no gap for a year of which a quick update asks only a part', async () => {
+    const { url } = await centre(['03/10/2021'], 9);
+    const found = await list(`${url}/AgendaCenter`, { quick: { ...quick, meetingsFrom: '2021-07-04' } });
+    expect([found.rows, found.codes]).toEqual([[], []]);
+  });
+});
+
+it("FirstAgenda: takes one meeting from that meeting's link", async () => {
+  const { council, culture } = danishMeetings();
+  const portal = await startFirstAgenda([council, culture]);
+  expect(await list(`${portal.url}vis?id=${culture.id}`)).toMatchObject({
+    rows: ['2022-05-03 Kulturudvalget minutes'],
+    codes: [],
+  });
+});
+
+it('FirstAgenda: lists the other committees beside one of another form', async () => {
+  const Moeder = [{ Id: 'a', Dato: '2023-03-14', Afsluttet: true }, { Id: 'b' }];
+  const { url } = await serve({
+    '/api/agenda/udvalgsliste': () => ({ Udvalg: { a: [{ Id: 7 }, { Id: '1', Navn: 'Byrådet', Moeder }] } }),
+  });
+  expect(await list(`${url}/api/agenda/udvalgsliste`)).toMatchObject({
+    rows: ['2023-03-14 Byrådet minutes'],
+    codes: ['unexpected_reply'],
+  });
 });
 
 it.each([

@@ -21,11 +21,11 @@ const linesOf = ({ name, count, years }: FoundBody): string[] => [
 export async function listAddresses(addresses: string[], options: ListOptions, command: Command): Promise<void> {
   if (!addresses.every(isWebAddress)) throw new MinutebookError('bad_args', '--list is for web addresses.');
   const settings = settingsOf(command);
-  const { from, exclude, onlyMinutes, papers, depth, maxDocuments } = options;
+  const { from, exclude, onlyMinutes, papers, withPermission, depth, maxDocuments } = options;
   await using archive = await archiveOf(command, { create: 'later' });
   const found = await archive.run(
     'findDocuments',
-    { addresses, from, exclude, onlyMinutes, papers, depth, maxDocuments, allowPrivateAddresses: true },
+    { addresses, from, exclude, onlyMinutes, papers, withPermission, depth, maxDocuments, allowPrivateAddresses: true },
     { onPage: webHooks(settings).onPage },
   );
   const { documents, bodies, failedDownloads } = found;

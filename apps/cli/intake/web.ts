@@ -22,6 +22,10 @@ export const addWebOptions = (command: Command): Command =>
     .option('--only-minutes', 'for a web page: leave out the agendas')
     .option('--papers', 'for an agenda system: also take agendas and attachments')
     .option(
+      '--with-permission',
+      "for one web address: you run the site or have its owner's permission, so robots.txt forbids nothing",
+    )
+    .option(
       '--depth <n>',
       'for a web address: follow this many links from page to page (default: 3)',
       wholeNumber(0, 10),

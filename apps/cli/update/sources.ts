@@ -36,7 +36,10 @@ export function addSources(program: Command): void {
   const add = command
     .command('add')
     .description('Remembers the sources of a sheet, which the next update imports.')
-    .argument('<sheet>', 'CSV or XLSX with the column address, and optionally organization, answer and from')
+    .argument(
+      '<sheet>',
+      'CSV or XLSX with the column address, and optionally organization, answer, from and permission',
+    )
     .action(async (name: string) => {
       const { sheetBytes } = await import('#pipeline/stages/edits/metadata/sheet.ts');
       const bytes = await sheetBytes({ name, open: () => createReadStream(name) });
@@ -119,6 +122,7 @@ function linesOf(shown: ShownPlace): string[] {
     excluded.length > 0 && `Without ${oneLine(excluded.join(', '), 300)}.`,
     options.onlyMinutes && 'Only minutes.',
     options.papers && 'Also agendas and attachments.',
+    options.withPermission && "With the owner's permission, so robots.txt forbids nothing.",
     typeof options.model === 'string' && `${oneLine(options.model)} reads them.`,
     options.unreviewed && 'It also gets documents that are not approved.',
     options.all && 'It also gets closed business.',

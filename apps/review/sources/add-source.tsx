@@ -11,12 +11,13 @@ import { messages as answerMessages } from '../publication/messages.ts';
 import { Button } from '../ui/button.tsx';
 import { BodyChoice, type Choice, countChosen } from './body-choice.tsx';
 import { messages } from './messages.ts';
+import { Permission } from './permission.tsx';
 import { Problems } from './problems.tsx';
 import { useChange } from './requests.ts';
 
 const maxNames = 8;
 
-type Kinds = Pick<SourceFilters, 'papers' | 'onlyMinutes'>;
+type Kinds = Pick<SourceFilters, 'papers' | 'onlyMinutes' | 'withPermission'>;
 
 interface Shown {
   readonly found: SourcePreview;
@@ -80,7 +81,7 @@ function Found({ found, kinds, isLooking, onKinds, onClose }: FoundProps): React
   const shown = isAgendaSystem ? [] : [...new Set(names)].slice(0, maxNames);
   const hasPapers = isAgendaSystem ? kinds.papers === true : !kinds.onlyMinutes;
   const chosen = bodies ? countChosen(bodies, choice) : count;
-  const filters = bodies && { papers: false, onlyMinutes: false, ...kinds, ...choice };
+  const filters = bodies && { papers: false, onlyMinutes: false, withPermission: false, ...kinds, ...choice };
   // An empty folder may get its files later.
   const canAdd = count > 0 || problems.length === 0;
   return (
@@ -109,7 +110,9 @@ function Found({ found, kinds, isLooking, onKinds, onClose }: FoundProps): React
             type="checkbox"
             checked={hasPapers}
             disabled={isLooking}
-            onChange={() => onKinds(isAgendaSystem ? { papers: !hasPapers } : { onlyMinutes: hasPapers })}
+            onChange={() =>
+              onKinds({ ...kinds, ...(isAgendaSystem ? { papers: !hasPapers } : { onlyMinutes: hasPapers }) })
+            }
           />
           {isAgendaSystem ? t.papers : t.agendas}
         </label>
@@ -117,6 +120,12 @@ function Found({ found, kinds, isLooking, onKinds, onClose }: FoundProps): React
       {!!leftOut?.hidden && <p className="muted">{t.hidden(leftOut.hidden)}</p>}
       {otherLists.length > 0 && <p className="muted">{t.otherLists(otherLists.slice(0, maxNames).join(', '))}</p>}
       <Problems problems={problems} />
+      <Permission
+        problems={problems}
+        isGiven={kinds.withPermission === true}
+        disabled={isLooking}
+        onChange={(withPermission) => onKinds({ ...kinds, withPermission })}
+      />
       {canAdd && (
         <fieldset>
           <legend>{t.question}</legend>

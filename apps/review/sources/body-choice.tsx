@@ -48,6 +48,7 @@ export function BodyChoice({ bodies, choice, onChange }: Props): ReactNode {
           </span>
         </label>
       ))}
+      <small className="muted">{t.newBodies}</small>
       <div className="row">
         {bodies.length > 1 && (
           <Button small onClick={() => exclude(excludeBodies.length > 0 ? [] : bodies.map(({ name }) => name))}>

@@ -12,6 +12,7 @@ import { Button } from '../ui/button.tsx';
 import { AddSheet } from './add-sheet.tsx';
 import { AddSource } from './add-source.tsx';
 import { messages } from './messages.ts';
+import { Permission } from './permission.tsx';
 import { Problems } from './problems.tsx';
 import { useChange, useSourceMeetings, useUpdateStatus } from './requests.ts';
 
@@ -63,12 +64,12 @@ function PlaceList({ places }: { readonly places: readonly ShownPlace[] }): Reac
   );
 }
 
-function PlaceRow({ options, latestMeeting, isSilent, ...shown }: ShownPlace): ReactNode {
+function PlaceRow({ options, latestMeeting, isSilent, bodies = [], ...shown }: ShownPlace): ReactNode {
   const { id, kind, place, answer, waitsFor, keepsPublic = false, paused, last } = shown;
   const t = useMessages(messages);
   const { badges } = useMessages(answerMessages);
   const { date, dateTime } = useFormat();
-  const { mutate, error } = useChange();
+  const { mutate, error, isPending } = useChange();
   const [isRemoving, setRemoving] = useState(false);
   const url = `/v1/sources/${id}`;
   const hasFailed = last?.count === 0 && last.problems.some(({ path }) => path === undefined);
@@ -77,6 +78,11 @@ function PlaceRow({ options, latestMeeting, isSilent, ...shown }: ShownPlace): R
     (count > replaced || replaced === 0) && t[kind === 'site' || kind === 'index' ? kind : 'read'](count - replaced),
     replaced > 0 && t.replaced(replaced),
   ];
+  const excluded = [options.excludeBodies ?? [], options.exclude ?? []].flat().map((name) => name || t.noBody);
+  const choice = [
+    bodies.length > 0 && t.chosenBodies(bodies.join(', ')),
+    excluded.length > 0 && t.leftOut(excluded.join(', ')),
+  ].filter(Boolean);
   const result = hasFailed ? t.failed : counts.filter(Boolean).join(' ');
   return (
     <li className="stack">
@@ -86,6 +92,7 @@ function PlaceRow({ options, latestMeeting, isSilent, ...shown }: ShownPlace): R
           <strong>{place}</strong>{' '}
           {isSource({ kind }) && <Badge>{badges[waitsFor ? 'needs-approval' : (answer ?? 'none')]}</Badge>}
           {kind !== 'subfolder' && <p className="muted">{last ? `${dateTime(last.time)}: ${result}` : t.notYet}</p>}
+          {kind === 'address' && choice.length > 0 && <p className="muted">{[...choice, t.newBodies].join(' ')}</p>}
           {latestMeeting && (
             <p className={isSilent ? 'notice warning' : 'muted'}>
               {t.latest(date(latestMeeting))} {isSilent && t.silent}
@@ -118,6 +125,12 @@ function PlaceRow({ options, latestMeeting, isSilent, ...shown }: ShownPlace): R
           {t.keepPublic}
         </label>
       )}
+      <Permission
+        problems={last?.problems ?? []}
+        isGiven={options.withPermission === true}
+        disabled={paused || isPending}
+        onChange={(withPermission) => mutate({ url: '/v1/sources', body: { place, withPermission } })}
+      />
       {paused && (
         <div className="notice info row spread">
           <p>{t.paused}</p>

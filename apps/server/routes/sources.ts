@@ -16,6 +16,10 @@ const source = z.strictObject({
   excludeBodies: z.array(z.string()).optional().describe('whole names, as a preview gives them'),
   onlyMinutes: z.boolean().optional().describe('leaves out the agendas of a plain page'),
   papers: z.boolean().optional().describe('also takes the agendas and attachments of an agenda system'),
+  withPermission: z
+    .boolean()
+    .optional()
+    .describe("you run the site or have its owner's permission, so robots.txt forbids nothing"),
 });
 const response = { 200: updateStatus, ...errorResponses };
 

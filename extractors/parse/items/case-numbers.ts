@@ -7,6 +7,7 @@
 
 import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { linesIn } from '#extractors/layout/evidence.ts';
+import { statedSpans } from '#extractors/layout/links.ts';
 import type { Block } from '#extractors/layout/model.ts';
 import { cellsOf, rowsOf, tableAt } from '#extractors/layout/tables/table-view.ts';
 import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
@@ -63,7 +64,9 @@ export function itemNumbersOf(item: ItemSegment, segmented: Segmented): ItemNumb
     marginNumbers(segmented).includes(number) || (cells.length > 0 && shapes.filed.test(number));
   const inMargin = item.number !== null && isFiled(item.number) ? [item.number] : [];
   // A title may cite the number of another file.
-  const cases = bare.length + labelled.length > 0 ? printed : [...inMargin, ...printed];
+  const guessed = bare.length + labelled.length > 0 ? printed : [...inMargin, ...printed];
+  const stated = spansIn(statedSpans(segmented.layout, 'caseNumber'), item.body).slice(0, 1);
+  const cases = [...stated.map((span) => sliceOf(segmented.layout.text, span)), ...guessed];
   const references = [...cases.slice(1), ...found.filter(({ kind }) => kind === 'reference').map(({ text }) => text)];
   const [caseNumber = null] = cases;
   const others = new Set(references.filter((reference) => !caseNumber?.includes(reference)));

@@ -26,7 +26,7 @@ async function orEmpty(store: Store): Promise<Store> {
 export const findDocuments = defineTask({
   input: webOptions.extend({ addresses: z.array(z.string()).min(1) }),
   async run({ store }, { addresses, ...options }, { signal, onPage }: Call<Hooks>): Promise<FoundDocuments> {
-    checkFilters(options, true);
+    checkFilters(options, true, addresses.length);
     await using delivery = new WebDelivery(await orEmpty(store), { ...options, signal, onPage });
     return await delivery.find(addresses);
   },

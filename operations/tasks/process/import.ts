@@ -165,7 +165,7 @@ async function planImport(
   web?: WebDelivery,
 ): Promise<RunPlan & { readonly answers: DeliveryAnswers }> {
   const { store, address } = context;
-  checkFilters(options, web !== undefined);
+  checkFilters(options, web !== undefined, options.paths.length);
   const model = wantsModel(options) ? planOf(options) : undefined;
   const configuration = resolveConfiguration(options);
   const offer = await resolveOffer(options);

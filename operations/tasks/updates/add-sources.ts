@@ -1,7 +1,7 @@
 // Remembers the sources of a sheet without importing them: all, or none if a row is wrong.
 import * as z from 'zod';
 import { idOf } from '#operations/updates/places.ts';
-import { answerNamed, readSourceSheet } from '#operations/updates/source-sheet.ts';
+import { answerNamed, readSourceSheet, saysYes } from '#operations/updates/source-sheet.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { defineTask, parseInput } from '../task.ts';
 import type { Warning } from '../warning.ts';
@@ -22,9 +22,12 @@ export const addSources = defineTask({
     const errors: string[] = [];
     for (const { row, cells } of rows)
       try {
-        const { place = '', answer, ...others } = cells;
+        const { place = '', answer, permission, ...others } = cells;
         const given = { ...others, place, answer: answer && answerNamed(answer), allowPrivateAddresses };
-        const source = parseInput(addSource.input, given);
+        const source = parseInput(addSource.input, {
+          ...given,
+          ...(permission && { withPermission: saysYes(permission) }),
+        });
         const id = idOf(newSourceOf(context, source));
         if (sources.has(id)) throw new MinutebookError('bad_args', 'An earlier row has the same address.');
         sources.set(id, source);

@@ -5,7 +5,7 @@ import { fileKinds } from './file-kind.ts';
 import { wordFormats } from './office/word-format.ts';
 
 export type Operation =
-  | { readonly kind: 'list' | 'sheet' | 'one-page' | 'page-count' }
+  | { readonly kind: 'list' | 'sheet' | 'one-page' | 'page-count' | 'xml-reply' }
   | { readonly kind: 'transcription'; readonly withPages: boolean }
   | { readonly kind: 'revise'; readonly output?: string; readonly companions?: Companions }
   | { readonly kind: 'join-pages'; readonly parts: readonly { readonly path: string; readonly address: string }[] }
@@ -117,7 +117,9 @@ const webAddresses = z.array(z.url({ protocol: /^https?$/ }));
 
 export const portalPage = z.object({
   title: z.string(),
+  heading: z.string(),
   frames: webAddresses,
+  links: z.array(z.object({ url: linkAddress, text: z.string() })),
   bodies: z.array(
     z.object({
       id: z.string(),

@@ -6,6 +6,7 @@ import { everyText } from '#tests/exports/site/publishing.ts';
 import { pdfOf } from '#tests/operations/revisions.ts';
 import { clerkIn, meetings } from '#tests/operations/updates/clerk.ts';
 import { startCouncilSite } from '#tests/servers/council-site.ts';
+import { startModernGov } from '#tests/servers/moderngov.ts';
 import { axeFindings, goTo, launchBrowser, openTab } from './browser.ts';
 
 it('gets from an address to a published website without a terminal', async () => {
@@ -79,4 +80,19 @@ it('gets from an address to a published website without a terminal', async () =>
   await row.getByText('Stop updating it?').waitFor();
   await row.getByRole('button', { name: 'Remove' }).click();
   await row.waitFor({ state: 'detached' });
+
+  const bodies = ['Cabinet', 'Youth Panel'].map((body, id) => ({ id: id + 1, body, day: '2024-05-02' }));
+  const portal = await startModernGov(bodies, { '/robots.txt': 'User-agent: *\nDisallow: /' });
+  await sources.getByLabel('Web page or folder').fill(`${portal.url}/mgWebService.asmx`);
+  await button('See what is there').click();
+  await sources.getByText('0 documents found').waitFor();
+  await sources.getByRole('checkbox', { name: 'I run this site' }).click();
+  await sources.getByRole('checkbox', { name: 'Youth Panel' }).uncheck();
+  await sources.getByRole('radio', { name: 'Yes, they are already public' }).check();
+  await button('Add the source').click();
+  await sources.getByText('Bodies: Cabinet. Left out: Youth Panel. New bodies are taken too.').waitFor();
+  expect(await axeFindings(page, 'sources-permission')).toEqual([]);
+  await button('Update now').waitFor();
+  await sources.getByRole('checkbox', { name: 'I run this site', checked: true }).click();
+  await sources.getByText('forbids reading the minutes').waitFor();
 });

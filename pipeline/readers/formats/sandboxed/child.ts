@@ -20,6 +20,7 @@ const subjects: Readonly<Record<string, string>> = {
   'holds-meeting': 'text',
   links: 'web page',
   'portal-page': 'web page',
+  'xml-reply': 'reply',
   sheet: 'workbook',
   transcription: 'transcription',
 } satisfies Record<ConverterRequest['kind'], string>;
@@ -42,6 +43,7 @@ async function run(request: ConverterRequest, { emit }: CallContext<null>): Prom
   if (request.kind === 'links')
     return (await import('./formatted/html/links/links.ts')).readLinks(file, request.address, request.charset);
   if (request.kind === 'join-pages') return (await import('./formatted/html/links/join.ts')).joinPages(request.parts);
+  if (request.kind === 'xml-reply') return (await import('./xml-reply.ts')).readXmlReply(file);
   if (request.kind === 'sheet') return (await import('./workbook.ts')).readWorkbook(file);
   if (request.kind === 'transcription')
     return (await import('../transcriptions/sandboxed/parse.ts')).packTranscription(file, request.withPages);

@@ -1,4 +1,4 @@
-// Reads a page of an agenda system: its title, its frames, and the lists of CivicPlus's Agenda Center.
+// Reads a page of an agenda system: its title, frames and links, and the lists of CivicPlus's Agenda Center.
 //
 //   <div class="listing" id="cat2"> <h2>City Council</h2> <a href="javascript:changeYear(2021, 2, 'a1')">
 //     <tr class="catAgendaRow"> <p>Regular Meeting</p> <a href="/AgendaCenter/ViewFile/Minutes/_02222022-449">
@@ -35,5 +35,11 @@ export function readPortalPage(file: Buffer, address: string): PortalPage {
   const frames = elements.flatMap(({ name, attributes: { src, data = src } }) =>
     data && /^(?:iframe|embed|object)$/.test(name) ? data : [],
   );
-  return { title: wordsIn(elements.find(({ name }) => name === 'title')), frames: resolved(frames), bodies };
+  const links = elements.flatMap((element) => {
+    const { href } = element.attributes;
+    return element.name === 'a' && href ? resolved([href]).map((url) => ({ url, text: wordsIn(element) })) : [];
+  });
+  const title = wordsIn(elements.find(({ name }) => name === 'title'));
+  const heading = wordsIn(elements.findLast(({ name }) => name === 'h1'));
+  return { title, heading, frames: resolved(frames), links, bodies };
 }

@@ -1,0 +1,126 @@
+// What ModernGov lists and imports, from a stand-in.
+import { expect, it } from 'vitest';
+import { everyText } from '../exports/site/publishing.ts';
+import { clerkIn } from '../operations/updates/clerk.ts';
+import { type StandInMeeting, startModernGov } from '../servers/moderngov.ts';
+import { list } from './systems.ts';
+
+const meetings = (): StandInMeeting[] => [
+  { id: 1, body: 'Cabinet', day: '2024-05-02', isPrinted: true },
+  { id: 2, body: 'Cabinet', day: '2024-04-03', status: 'Cancelled' },
+  { id: 3, body: 'Cabinet', day: '2024-03-04', isPrinted: true },
+  { id: 4, body: 'Audit Committee', day: '2024-02-05' },
+  { id: 5, body: 'Audit Committee', day: '2024-01-06', isPublished: false },
+];
+const [may, march, february] = [
+  '2024-05-02 Cabinet minutes',
+  '2024-03-04 Cabinet minutes',
+  '2024-02-05 Audit Committee minutes',
+];
+const service = '/mgWebService.asmx';
+
+it.each([
+  [service, [may, march, february]],
+  ['/mgMemberIndex.aspx?bcr=1', [may, march, february]],
+  ['/mgCommitteeDetails.aspx?ID=2', [february]],
+  ['/ieListMeetings.aspx?CId=1&Year=0', [may, march]],
+  ['/ieListDocuments.aspx?CId=1&MId=3&Ver=4', [march]],
+])('lists the minutes at %s', async (path, rows) => {
+  const { url } = await startModernGov(meetings());
+  expect(await list(url + path)).toMatchObject({ rows, codes: [] });
+});
+
+it('asks day first, and only about the meetings that are wanted', async () => {
+  const { url, requests } = await startModernGov(meetings());
+  expect((await list(url + service, { from: '2024-04-01', exclude: ['audit'] })).rows).toEqual([may]);
+  const asked = (name: string) => requests.flatMap((each) => each.url.searchParams.get(name) ?? []);
+  expect([asked('sFromDate')[0], asked('lMeetingId')]).toEqual(['01/04/2024', ['1']]);
+});
+
+it("takes the file under the item Minutes for a paper, and no restricted item's", async () => {
+  const { url } = await startModernGov(meetings());
+  const { entries, withdrawn } = await list(`${url}/ieListDocuments.aspx?CId=1&MId=1`, { papers: true });
+  expect(entries.map(({ kind, name }) => `${kind} ${name.slice(11)}`)).toEqual([
+    'minutes Minutes',
+    'agenda Agenda frontsheet',
+    'attachment Minutes',
+    'attachment Pond & Weir',
+  ]);
+  expect([entries[0]?.url.search, withdrawn?.length]).toEqual(['?T=1', 1]);
+});
+
+it.each([404, 403, 500])(
+  'reads the pages if the service answers %i, and names minutes that they do not give',
+  async (status) => {
+    const { url } = await startModernGov(meetings(), { [`${service}/GetCommittees`]: status });
+    const { rows, gaps } = await list(`${url}/mgListCommittees.aspx`);
+    expect([rows, gaps]).toMatchObject([[may, march], [{ address: `${url}/ieListDocuments.aspx?CId=2&MId=4` }]]);
+    expect((await list(`${url}/ieListDocuments.aspx?CId=1&MId=3`)).rows).toEqual([march]);
+  },
+);
+
+it('makes a document of the text if robots.txt forbids the printed minutes', async () => {
+  const { url } = await startModernGov(meetings(), { '/robots.txt': 'User-agent: *\nDisallow: /documents/' });
+  const { entries, codes } = await list(url + service);
+  expect([entries.map(({ content }) => !!content), codes]).toEqual([[true, true, true], []]);
+});
+
+it('says once that a site refuses robots', async () => {
+  const { url, requests } = await startModernGov(meetings(), { '/robots.txt': 'User-agent: *\nDisallow: /' });
+  expect([(await list(url + service)).codes, requests.length]).toEqual([['forbidden_by_robots'], 1]);
+});
+
+it.each([
+  ['is cut off', '<meeting><meetingid>1', /cannot be read/],
+  ['defines an entity', '<!DOCTYPE a [<!ENTITY b "c">]><meeting>&b;</meeting>', /cannot be read/],
+  ['has another form', '<meeting><meetingid>1</meetingid></meeting>', /unexpected form/],
+  ['is too large', ' '.repeat(33 * 2 ** 20), /larger than 32 MB/],
+])('loses only the meeting whose reply %s', async (_, reply, message) => {
+  const { url } = await startModernGov(meetings(), { [`${service}/GetMeeting?lMeetingId=1`]: reply });
+  expect(await list(url + service)).toMatchObject({
+    rows: [march, february],
+    gaps: [{ message: expect.stringMatching(message) }],
+  });
+});
+
+it('has a gap where a list is shorter than its count', async () => {
+  const short = '<getmeetings><meetingscount> 2</meetingscount></getmeetings>';
+  const { url } = await startModernGov(meetings(), { [`${service}/GetMeetings`]: short });
+  expect((await list(`${url}/mgCommitteeDetails.aspx?ID=1`)).gaps).toMatchObject([
+    { message: expect.stringContaining('counts 2') },
+  ]);
+});
+
+it('imports printed minutes and the text of open items, and follows what becomes of them', async () => {
+  const [printed, , , made] = meetings() as [StandInMeeting, StandInMeeting, StandInMeeting, StandInMeeting];
+  const replies: Record<string, number> = {};
+  const { url } = await startModernGov([printed, made], replies);
+  const { must, column, update, at } = clerkIn();
+  await must('import', url + service, '--already-public');
+  expect(await column("select date || ' ' || body from meetings order by 1")).toEqual([
+    '2024-02-05 Audit Committee',
+    '2024-05-02 Cabinet',
+  ]);
+  const ofMade = "join meetings m on m.id = meeting where m.date = '2024-02-05' order by 1";
+  expect(await column(`select i.number || ' ' || i.title from items i ${ofMade}`)).toEqual([
+    'CL.054 Minutes',
+    'CL.055 Pond & Weir',
+  ]);
+  expect(await column(`select a.name || ' ' || a.status from attendance a ${ofMade}`)).toEqual([
+    'Ada Finch present',
+    'Boris Plum present',
+    'Cora Lind excused',
+  ]);
+  expect(everyText(at('minutes-store'))).not.toContain('SECRET');
+  await must('publish', '--out', at('site'));
+  const shown = () => ['roof 1 be', 'pond 4 be', 'roof 4 be'].map((words) => everyText(at('site')).includes(words));
+
+  replies[`${service}/GetMeeting`] = 500;
+  expect((await update()).code).not.toBe(0);
+  expect(shown()).toEqual([true, true, false]);
+
+  delete replies[`${service}/GetMeeting`];
+  [printed.isShown, made.isPrinted] = [false, true];
+  await update();
+  expect(shown()).toEqual([false, false, true]);
+});
