@@ -109,8 +109,12 @@ export async function startModernGov(meetings: StandInMeeting[], replies: Record
     if (/\.pdf$|2PDF/.test(pathname))
       return plainPdf([
         'Minutes',
-        'Present: Councillor Ada Finch, Councillor Boris Plum', 'Apologies: Councillor Cora Lind',
-        'CL.054 Minutes', 'RESOLVED that the minutes of the last meeting be approved.', 'CL.055 Pond & Weir', 'The pond is silted.',
+        'Present: Councillor Ada Finch, Councillor Boris Plum',
+        'Apologies: Councillor Cora Lind',
+        'CL.054 Minutes',
+        'RESOLVED that the minutes of the last meeting be approved.',
+        'CL.055 Pond & Weir',
+        'The pond is silted.',
         `RESOLVED that roof ${pathname.match(/\d+/)} be dredged.`,
       ]);
     return pages[pathname.split('/').at(-1) ?? '']?.();

@@ -236,7 +236,7 @@ it('asks robots.txt about every kind of address', async () => {
     '/r': '<meta http-equiv=refresh content="0;url=/no/d">',
   });
   const { gaps } = await site.list();
-  expect(gaps.map(({ code, isGap }) => [code, isGap])).toEqual(Array(4).fill(['forbidden_by_robots', true]));
+  expect(gaps.map(({ code, isGap }) => [code, isGap])).toEqual([['forbidden_by_robots', true]]);
   expect(site.requests.filter(({ path }) => path.startsWith('/no'))).toEqual([]);
 });
 
