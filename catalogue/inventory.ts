@@ -1,6 +1,7 @@
 // Lists the current record or failure of each document, with a fingerprint for detecting changes.
 
-import type { Checked } from '#pipeline/public/protected-store.ts';
+import type { DatabaseSync } from 'node:sqlite';
+import type { Checked, CheckedDocument } from '#pipeline/public/protected-store.ts';
 import { readAnswer, readAnswers } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { listOtherNames } from '#pipeline/store/originals/other-names.ts';
@@ -33,17 +34,15 @@ export async function inventoryOf(
     const attempt = failure === null ? '' : `${failure.attemptsBefore} ${failure.size}`;
     const hasLostRecord = record === null && history.checksums.size > 0;
     const isUnsettled = damage.length > 0 || unapplied > 0 || hasLostRecord;
-    const fingerprint = JSON.stringify([
-      originalSize,
-      record?.version,
-      record?.size,
-      failure?.version,
-      attempt,
-      ...(isUnsettled ? ['unsettled', damage.length, unapplied] : []),
-      ...(checked ? [checked[id]?.version, checked[id]?.hold, checked[id]?.answer, checked[id]?.isStale] : []),
-      ...(checked?.[id]?.isTakenDown ? ['taken down'] : []),
-      ...(checked?.[id]?.successor ? ['earlier'] : []),
-    ]);
+    const fingerprint =
+      JSON.stringify([
+        originalSize,
+        record?.version,
+        record?.size,
+        failure?.version,
+        attempt,
+        ...(isUnsettled ? ['unsettled', damage.length, unapplied] : []),
+      ]) + (checked ? viewKey(checked[id]) : '');
     inventory.set(id, { id, originalSize, record, failure, damage, fingerprint });
     files.set(id, fileId);
   }
@@ -59,6 +58,35 @@ export async function inventoryOf(
   }
   return inventory;
 }
+
+/** False for the fingerprint of a damaged record, or of one that lags behind its history. */
+export const isSettled = (fingerprint: string): boolean => fingerprint !== '' && !fingerprint.includes('unsettled');
+
+/** Ends the fingerprint in a public catalogue: what the privacy check has found. */
+const viewKey = ({ version, hold, answer, isStale, isTakenDown, successor }: Partial<CheckedDocument> = {}): string =>
+  ` ${JSON.stringify([version, hold, answer, isStale, isTakenDown, !!successor])}`;
+
+const fingerprintsIn = (db: DatabaseSync): Map<string, string> =>
+  new Map(
+    db
+      .prepare('SELECT * FROM document_inputs')
+      .all()
+      .map((row) => [String(row.document), String(row.fingerprint)]),
+  );
+
+/** The documents in which a public catalogue differs from the privacy check. It takes no request to the store. */
+export function differingFromCheck(db: DatabaseSync, checked: Checked): string[] {
+  const known = fingerprintsIn(db);
+  return [...new Set([...known.keys(), ...Object.keys(checked)])].filter(
+    (id) => known.get(id) !== `${checked[id]?.fingerprint.split(' ')[0]}${viewKey(checked[id])}`,
+  );
+}
+
+/** False if a public catalogue was written after a check that found something else. */
+export const agreesWithCheck = (db: DatabaseSync, checked: Checked): boolean =>
+  fingerprintsIn(db)
+    .entries()
+    .every(([id, own]) => own === '' || own.endsWith(viewKey(checked[id])));
 
 async function answersOf(store: Store, files: Iterable<string>): Promise<Map<string, PublicationAnswer | undefined>> {
   return new Map(await Array.fromAsync(files, async (file) => [file, await readAnswer(store, file)] as const));

@@ -9,14 +9,15 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
 import { isPaperKind } from '#schemas/papers.ts';
 import { openChangeFeed } from './changes/feed.ts';
-import type { ExportFormat, ExportSettings, ExportWriter, Shown } from './format.ts';
+import type { ExportFormat, ExportSettings, ExportWriter, FormatTraits, Shown } from './format.ts';
 import { openOutFolder } from './output/out-folder.ts';
 import { openWithheldList } from './output/withheld-list.ts';
 import { readPassages } from './passages/read.ts';
 import { passageWriter } from './passages/writer.ts';
-import { readPlacements } from './search/placements.ts';
+import { type Placement, readPlacements } from './search/placements.ts';
 import { exportCatalogue } from './selection/catalogue.ts';
 import { readRepairedDates, withDate } from './selection/dates.ts';
+import { differencesSince, digestsOf, saveDigests } from './selection/digests.ts';
 import { documentsOf, type Selection, type Step } from './selection/documents.ts';
 import { isFiltered, matchesInCatalogue } from './selection/filter.ts';
 import { kindSettler } from './selection/kinds.ts';
@@ -51,7 +52,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   checkSelection(format, selection);
   const publicStore = selection.onlyPublic ? await order.protect() : undefined;
   // Taken first: what changes while the export runs is in the next one again, so nothing is missed.
-  const cursor = await openChangeFeed(store, order.onStaleFeed).head(publicStore);
+  const head = await openChangeFeed(store, order.onStaleFeed).head(publicStore);
   const onlyCleared = selection.onlyCleared === true;
   const folder = await openOutFolder(order.out, { public: selection.onlyPublic, onlyCleared });
   try {
@@ -63,27 +64,33 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       ? passageWriter(target, (shown) => readPassages(store, publicStore, shown))
       : await format.open(folder, settings, store, signal);
     const withKind = kindSettler(catalogue.update, publicStore);
-    const isSearchFeed = selection.passages || format.publicByDefault;
-    const mayHaveExtracts = !publicStore || Object.values(publicStore.checked).some(({ part }) => part);
-    const isPlaced = isSearchFeed || (format.namesMeetingsOfExtracts && mayHaveExtracts);
-    const placements = isPlaced ? await readPlacements(await catalogue.update(), publicStore, settings) : undefined;
+    const isSearchFeed = selection.passages || format.isSearchFeed;
+    const file = format.refuses?.since ? undefined : await catalogue.update();
+    const placements = file === undefined ? undefined : await readPlacements(file, publicStore, settings);
+    const tables = file !== undefined && format.isTabular ? { file, isPublic: !!publicStore } : undefined;
+    const digests = placements && (await digestsOf(placements, tables));
     const dates = format.hasSettledDates && (await readRepairedDates(await catalogue.update(), !!publicStore));
     const settled = async (shown: Shown): Promise<Shown> => {
       const record = withDate(await withKind(shown.record), dates?.get(shown.record.id));
-      const isLinked = isSearchFeed || !isPaperKind(record.documentKind);
+      const isLinked = isSearchFeed || (format.hasEachMeetingOnce && !isPaperKind(record.documentKind));
       return { ...shown, record, linked: isLinked ? placements?.get(record.id)?.meeting : undefined };
     };
     const { allVersions } = settings;
     const checked = {
       ...selection,
-      allVersions,
       publicStore,
       catalogued,
-      placements: isSearchFeed ? placements : undefined,
+      placements,
+      isSuperseded: ({ kind, successor, meeting }: Placement): boolean => {
+        if (allVersions) return false;
+        if (isSearchFeed) return !!successor;
+        return !!format.hasEachMeetingOnce && (!!successor || (!!meeting.superseded && !isPaperKind(kind)));
+      },
+      differences: digests && selection.since ? await differencesSince(store, selection.since, digests) : undefined,
     };
     const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
     const withheld = openWithheldList(folder);
-    let [uncleared, outdated, damaged] = [0, 0, 0];
+    let [uncleared, outdated, damaged, superseded] = [0, 0, 0, 0];
     let leftOut: LeftOutCounts = {};
     for await (const step of documentsOf(store, checked)) {
       signal.throwIfAborted();
@@ -92,6 +99,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       await withheld.add(step.withheld ?? []);
       leftOut = withOmission(leftOut, step.omission);
       if (step.uncleared) uncleared += 1;
+      if (step.superseded && !isSearchFeed) superseded += 1;
       if (step.withheld?.[0]?.outdated) outdated += 1;
       if (step.withheld?.[0]?.damaged) damaged += 1;
       order.onDocument();
@@ -106,10 +114,11 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
       public: selection.onlyPublic,
       filter,
       since,
-      cursor,
+      cursor: digests ? await saveDigests(store, head, digests) : head,
       ...counts,
       ...leftOut,
       ...(unanswered > 0 && { unanswered }),
+      ...(superseded > 0 && { superseded }),
       ...(outdated > 0 && { outdated }),
       ...(damaged > 0 && { damaged }),
       ...(selection.onlyPublic && { withheld: withheldCount, onlyCleared, uncleared }),
@@ -126,7 +135,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
 
 /** Throws `bad_args` if the format refuses the selection. */
 export function checkSelection(
-  { refuses, openPassages }: ExportFormat,
+  { refuses, openPassages }: FormatTraits,
   { onlyPublic, since, passages }: Selection,
 ): void {
   if (passages && !openPassages)

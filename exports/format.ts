@@ -58,7 +58,7 @@ export interface ExportSettings extends SiteAddress {
   readonly baseUrl: string;
   /** IANA name of the zone of the printed times. Without it, they get no offset. */
   readonly timeZone?: string | undefined;
-  /** Tables also hold the versions of a meeting that another supersedes. */
+  /** Also the versions of a meeting that another supersedes. */
   readonly allVersions?: boolean | undefined;
   /** `exportStore` sets it if the records are public views. */
   readonly publicStore?: ProtectedStore | undefined;
@@ -76,17 +76,22 @@ export interface ExportFormat {
   readonly name: string;
   /** One line for people. */
   readonly summary: string;
-  /** Feeds of search engines show only what is public unless the user says otherwise. */
+  /** It is made for publishing, so it shows only what is public unless the user says otherwise. */
   readonly publicByDefault: boolean;
+  readonly isSearchFeed?: true;
+  /** It holds the rows of the catalogue. */
+  readonly isTabular?: true;
   /** It hands on the documents as they are stored, so a paper keeps all that its record has. */
   readonly isVerbatim?: true;
   /** It describes meetings, and not records, so it has the catalogue's dates. */
   readonly hasSettledDates?: true;
-  /** It is no search feed, but needs `linked` for an extract. */
-  readonly namesMeetingsOfExtracts?: true;
+  /** It holds records, but like the tables only those that count. An extract gets `linked`. */
+  readonly hasEachMeetingOnce?: true;
   /** Error messages for the selections that the format does not support. */
   readonly refuses?: { readonly public?: string; readonly since?: string };
   open(folder: OutFolder, settings: ExportSettings, store: Store, signal: AbortSignal): Promise<ExportWriter>;
   /** Set if the format can hold passages instead of items. */
   readonly openPassages?: (folder: OutFolder, settings: ExportSettings) => Promise<PassageTarget>;
 }
+
+export type FormatTraits = Omit<ExportFormat, 'open'>;

@@ -3,7 +3,7 @@
 import { akomaNtoso } from './akoma-ntoso/akoma-ntoso.ts';
 import { bagit } from './bagit/bagit.ts';
 import { csv } from './csv/csv-tables.ts';
-import type { ExportFormat } from './format.ts';
+import type { ExportFormat, FormatTraits } from './format.ts';
 import { meilisearch } from './meilisearch/meilisearch.ts';
 import { ndjson } from './ndjson/ndjson.ts';
 import { workbook } from './office/workbook.ts';
@@ -30,3 +30,13 @@ export const exportFormats: readonly ExportFormat[] = [
   page,
   bagit,
 ];
+
+/** It has a writer of its own, because it is updated in place. */
+export const datasetFormat: FormatTraits = {
+  name: 'json',
+  summary: 'the dataset: a JSON file for each meeting, with schemas, tables and changes; `update` keeps it current',
+  publicByDefault: true,
+  refuses: { since: 'A dataset is updated in place, and its changes/ says what is new. Leave out --since.' },
+};
+
+export const allFormats: readonly FormatTraits[] = [datasetFormat, ...exportFormats];

@@ -10,17 +10,19 @@ export interface ExportSummary extends LeftOutCounts {
   readonly filter: Filter;
   /** Cursor since which changes were asked for, null for a whole export. */
   readonly since: string | null;
-  /** Hand it to the next export as `--since`. */
+  /** Hand it to the next export as `--since`. Of a dataset: the number of its last change. */
   readonly cursor: string;
   readonly documents: number;
   readonly items: number;
+  /** Only for a dataset. The last three count its files. */
+  readonly dataset?: Readonly<Record<'meetings' | 'papers' | 'written' | 'unchanged' | 'deleted', number>>;
   /** Only in an export of passages. */
   readonly passages?: number;
   /** Documents of which something was taken out of the feed. */
   readonly removed: number;
   /** Documents that the filter left out. */
   readonly passed: number;
-  /** Versions that tables leave out, because another version of their meeting counts. Omitted if there are none. */
+  /** Versions that tables and NDJSON leave out, because another version of their meeting counts. Omitted if there are none. */
   readonly superseded?: number;
   /** Number of entries in `withheld.ndjson`, for a public export. */
   readonly withheld?: number;

@@ -2,9 +2,12 @@
 import * as z from 'zod';
 import { publicationAnswer } from './edits/publication-answer.ts';
 
-const placeKind = z.enum(['folder', 'bucket', 'address', 'subfolder', 'site', 'index']);
+export const outputKind = z.enum(['dataset', 'index', 'site']);
+export type OutputKind = z.infer<typeof outputKind>;
+
+const placeKind = z.enum(['folder', 'bucket', 'address', 'subfolder', ...outputKind.options]);
 export type PlaceKind = z.infer<typeof placeKind>;
-export const isSource = ({ kind }: { readonly kind: PlaceKind }): boolean => kind !== 'site' && kind !== 'index';
+export const isSource = ({ kind }: { readonly kind: PlaceKind }): boolean => !outputKind.safeParse(kind).success;
 
 const problem = z.object({
   code: z.string().describe('that of an error or a failed download; `gone` and `copying` are about files of a source'),
@@ -36,7 +39,7 @@ export const storedPlace = z.object({
   id: z.string(),
   kind: placeKind,
   place: z.string().describe('an absolute path or an address'),
-  options: z.record(z.string(), z.unknown()).describe('those of `import`, `publish` or `push`'),
+  options: z.record(z.string(), z.unknown()).describe('those of `import`, `export`, `publish` or `push`'),
   answer: publicationAnswer.optional().describe('whether the public may see the files of a source'),
   waitsFor: z
     .array(z.string())
@@ -53,7 +56,7 @@ export const storedPlace = z.object({
   home: z.object({ store: z.string(), machine: z.string().optional() }),
   /** The logo of a website that the app has built, in base64. */
   logo: z.string().optional(),
-  /** Digests of what has been done: one for each file of a source, or one of all inputs of an output. */
+  /** Digests of what has been done: one for each file of a source, or of an output's inputs and of what it held. */
   stamps: z.array(z.string()).default([]),
   /** The files that wait for the language model, because it could not be reached or its budget was spent. */
   pending: z.array(z.string()).optional(),

@@ -1,5 +1,7 @@
 // Options that several commands share.
+
 import { InvalidArgumentError, Option } from 'commander';
+import { isAddress } from '#pipeline/system/local-paths.ts';
 
 /** Where records are kept unless the user says otherwise. The portable program sets the variable. */
 export const storeOption = (): Option =>
@@ -23,4 +25,10 @@ export function wholeNumber(min: number, max: number): (text: string) => number 
     if (text.trim() !== '' && Number.isInteger(value) && value >= min && value <= max) return value;
     throw new InvalidArgumentError(`It must be a whole number from ${min} to ${max}.`);
   };
+}
+
+/** For an option that writes files, so that `s3://…` never becomes a folder named `s3:`. */
+export function localPath(text: string): string {
+  if (isAddress(text)) throw new InvalidArgumentError('It must be a local path, and not an address.');
+  return text;
 }

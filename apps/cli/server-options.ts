@@ -5,12 +5,18 @@ import { choiceOf, type ModelOptions, requireModel } from '#assist/endpoint/sett
 import { stopSignals } from '#pipeline/system/stop-signals.ts';
 import type { ServeOptions } from '../server/serve.ts';
 import { addModelOptions, choiceOptions } from './assist/options.ts';
-import { wholeNumber } from './options.ts';
+import { localPath, wholeNumber } from './options.ts';
 
 const maxPort = 65_535;
 
 export const siteOption = (): Option =>
-  new Option('--site <dir>', 'folder in which the Publish page builds the website (default: a temporary one)');
+  new Option(
+    '--site <dir>',
+    'folder in which the Publish page builds the website (default: a temporary one)',
+  ).argParser(localPath);
+
+export const datasetOption = (): Option =>
+  new Option('--dataset <place>', 'folder or s3://bucket/prefix in which to keep the public dataset current');
 
 export const portFrom: (text: string) => number = wholeNumber(0, maxPort);
 

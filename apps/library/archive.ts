@@ -3,7 +3,7 @@
 import { openClient } from './client.ts';
 import { editingCalls } from './editing.ts';
 import { withInputs } from './inputs.ts';
-import { absolutePath, withProfilePaths } from './paths.ts';
+import { absolutePath, outputPath, withProfilePaths } from './paths.ts';
 import type { Archive, ArchiveOptions } from './types.ts';
 
 /** Opens the archive in a folder or at `s3://bucket/prefix`. S3 credentials are configured as for the CLI. */
@@ -57,11 +57,11 @@ export async function openArchive(store: string | URL, options: ArchiveOptions =
     publish: async (out, { signal, logo, ...options } = {}) =>
       call(
         'publish',
-        { archive, out: absolutePath(out), options: { ...options, logo: logo && absolutePath(logo) } },
+        { archive, out: outputPath(out), options: { ...options, logo: logo && absolutePath(logo) } },
         { signal },
       ),
     export: async (out, { signal, ...options }) =>
-      call('export', { archive, out: absolutePath(out), options }, { signal }),
+      call('export', { archive, out: outputPath(out), options }, { signal }),
     push: async ({ signal, ...options }) => call('push', { archive, options }, { signal }),
     remove: (ids, options = {}) => call('remove', { archive, ids: [ids].flat(), options }),
     retry: async ({ signal, onProgress, ...options } = {}) =>

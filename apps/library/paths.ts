@@ -3,6 +3,7 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { MinutebookError } from '#pipeline/system/errors.ts';
+import { isAddress } from '#pipeline/system/local-paths.ts';
 import type { ProcessingOptions } from './types.ts';
 
 export function absolutePath(given: unknown): string {
@@ -10,6 +11,12 @@ export function absolutePath(given: unknown): string {
   if (given instanceof URL && given.protocol === 'file:') return fileURLToPath(given);
   throw new MinutebookError('bad_args', 'A path must be a non-empty string or a file: URL.');
 }
+
+/** An address stays as it is, for the host to use or refuse. */
+export const outputPath = (given: unknown): string =>
+  !(given instanceof URL && given.protocol === 'file:') && isAddress(String(given))
+    ? String(given)
+    : absolutePath(given);
 
 /** Resolves the paths among `profiles`. The host validates everything else. */
 export function withProfilePaths(options: Pick<ProcessingOptions, 'profiles'>): object {

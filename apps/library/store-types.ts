@@ -11,7 +11,7 @@ export interface Warning {
 }
 
 export interface ExportOptions {
-  /** A format of `minutebook export`, such as `csv`, `xlsx`, `parquet` or `oparl`. */
+  /** A format of `minutebook export`, such as `json` for the dataset, `csv`, `xlsx`, `parquet` or `oparl`. */
   readonly to: string;
   readonly body?: string;
   readonly organization?: string;
@@ -22,7 +22,7 @@ export interface ExportOptions {
   /** The cursor of an earlier export. */
   readonly since?: string;
   readonly passages?: boolean;
-  /** Also superseded drafts and copies, in tables. */
+  /** Also superseded drafts and copies, in tables and NDJSON. */
   readonly allVersions?: boolean;
   readonly locale?: 'en' | 'da';
   readonly baseUrl?: string;
@@ -33,12 +33,14 @@ export interface ExportOptions {
   readonly timeZone?: string;
   /** Each as `Label=value`. */
   readonly bagInfo?: readonly string[];
-  /** Only the public part of each record. It is the default for search feeds. */
+  /** Only the public part of each record. It is the default for the dataset, search feeds, open standards and buckets. */
   readonly public?: boolean;
   /** Like `public`, and only documents that are approved for publication. */
   readonly cleared?: boolean;
-  /** Also closed business and unmasked text, in a search feed. */
+  /** Also closed business and unmasked text. */
   readonly all?: boolean;
+  /** Default true: `minutebook update` repeats a dataset. */
+  readonly remember?: boolean;
 }
 
 export interface ExportReport extends ExportSummary {

@@ -258,9 +258,9 @@ export interface Archive extends ArchiveEditing {
   changes(options?: ChangesOptions): Promise<ChangePage>;
   /** Says whether the public may see stored files, or undoes that answer. */
   answerPublication(request: AnswerRequest & { readonly author?: string }): Promise<AnswerReport>;
-  /** Writes or updates a public website in the folder `out`. */
+  /** Writes or updates a public website in a folder, or at `s3://bucket/prefix`. */
   publish(out: string | URL, options?: PublishOptions): Promise<PublishReport>;
-  /** Writes the records into the folder `out`, or for a workbook into a file named `.xlsx`. */
+  /** Writes the records into a folder or `s3://bucket/prefix`, or for a workbook into a file named `.xlsx`. */
   export(out: string | URL, options: Store.ExportOptions & Abortable): Promise<Store.ExportReport>;
   /** Brings an OpenSearch or Meilisearch index up to date. */
   push(options: Store.PushOptions & Abortable): Promise<Store.PushReport>;

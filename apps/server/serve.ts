@@ -26,7 +26,8 @@ import { openModelsOffer } from './models-offer.ts';
 import { addLacking } from './publishing/lacking.ts';
 import { buildServer } from './server.ts';
 
-export interface ServeOptions extends Pick<ServiceOptions, 'updateEvery' | 'allowPrivateAddresses' | 'convertUploads'> {
+export interface ServeOptions
+  extends Pick<ServiceOptions, 'dataset' | 'updateEvery' | 'allowPrivateAddresses' | 'convertUploads'> {
   /** Address of the store. */
   readonly store: string;
   /** Null: no queue; this process reads the documents itself. */
@@ -111,6 +112,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
     isLocal: options.loopbackOnly,
     redis,
     site: options.site && path.resolve(options.site),
+    dataset: options.dataset,
     updateEvery: options.updateEvery,
     allowPrivateAddresses: options.allowPrivateAddresses,
     convertUploads: options.convertUploads,

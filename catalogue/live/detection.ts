@@ -1,9 +1,8 @@
 // Finds the documents that other processes have changed in a store.
-import path from 'node:path';
 import { editedSince } from '#pipeline/store/edits/recent.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { documentState, readRecord } from '#pipeline/store/records/repository.ts';
-import { eventsOfRun } from '#pipeline/store/records/run-log.ts';
+import { eventsAfter, logSizes } from '#pipeline/store/records/run-log.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { changesFor, sourcesOf } from '../changes.ts';
 import { readSnapshot } from './snapshot.ts';
@@ -48,18 +47,6 @@ export async function followEdits(store: Store): Promise<() => Promise<string[] 
  * imports without listing the documents.
  */
 export async function followRunLogs(store: Store): Promise<() => Promise<string[]>> {
-  const logs = await Array.fromAsync(store.list('runs/'));
-  const seen = new Map(logs.map(({ key, size }) => [key, { size, finished: 0 }]));
-  return async () => {
-    const found: string[][] = [];
-    for await (const { key, size } of store.list('runs/')) {
-      if (seen.get(key)?.size === size) continue;
-      const ids: string[] = [];
-      for await (const event of eventsOfRun(store, path.parse(key).name))
-        if (event.event === 'done') ids.push(event.id);
-      found.push(ids.slice(seen.get(key)?.finished));
-      seen.set(key, { size, finished: ids.length });
-    }
-    return found.flat();
-  };
+  const read = await logSizes(store);
+  return async () => (await eventsAfter(store, read)).flatMap((event) => (event.event === 'done' ? event.id : []));
 }

@@ -12,7 +12,7 @@ interface LocalOptions extends BoundaryHooks {
   /** The full catalogue, if it is not the default one. */
   readonly catalogue?: string | undefined;
   /** Replaces the update of that catalogue, for a process that shows its progress or must not wait for SQLite. */
-  readonly update?: (file: string) => Promise<unknown>;
+  readonly update?: (file: string, ids: readonly string[] | null) => Promise<unknown>;
   /** Files that are read again at the same time. Default: 1. */
   readonly jobs?: number | undefined;
 }
@@ -20,7 +20,7 @@ interface LocalOptions extends BoundaryHooks {
 export function localBoundary(store: Store, options: LocalOptions = {}): Protect {
   const { catalogue = null, update = (file) => updateCatalogue({ store, file }), jobs = 1 } = options;
   const links: Links = {
-    update: () => update(catalogueFileOrTemporary(store, catalogue)),
+    update: (ids) => update(catalogueFileOrTemporary(store, catalogue), ids),
     async read(use) {
       return requireSnapshot(catalogueFileOrTemporary(store, catalogue), false, use);
     },

@@ -6,7 +6,7 @@ import { akomaNtosoDocument } from './minutes.ts';
 export const akomaNtoso: ExportFormat = {
   name: 'akoma-ntoso',
   summary: 'Akoma Ntoso 3.0 XML (OASIS LegalDocML), one file per document',
-  publicByDefault: false,
+  publicByDefault: true,
   hasSettledDates: true,
   open: async (folder) => documentFiles(folder, 'xml', akomaNtosoDocument),
 };

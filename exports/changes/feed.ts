@@ -77,7 +77,7 @@ export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
       read(cursor, limit, { failures: true }, (at, entry) => changeOrFailureOf(store, at, entry)),
     eachSince: (cursor) => eachChange(since, cursor),
     async head(publicStore) {
-      await update({ publicStore });
+      await update({ publicStore, trustsCheck: true });
       const name = await feedName(store).catch(tolerateReadOnly);
       return name === undefined ? '0' : cursorOf(name, known.last);
     },
@@ -135,7 +135,8 @@ export async function* eachChange<Shown>(
 }
 
 const cursorOf = (name: string, number: number): string => `${name}-${number}`;
-const cursorForm = /^([0-9a-f]{8})-(\d{1,12})$/;
+/** That of an export has a third part. */
+const cursorForm = /^([0-9a-f]{8})-(\d{1,12})(?:-[0-9a-f]{16})?$/;
 
 function numberOf(cursor: string | null, name: string): number {
   if (cursor === null || cursor === '0') return 0;
@@ -150,3 +151,8 @@ function foreign(cursor: string | null): MinutebookError {
     `${JSON.stringify(cursor)} is not a cursor of this store. Start again without a cursor and with an empty index.`,
   );
 }
+
+const feeds = new WeakMap<Store, ChangeFeed>();
+
+/** For a process that pushes again and again, and should read each entry of the journal once. */
+export const lastingFeed = (store: Store): ChangeFeed => feeds.getOrInsertComputed(store, () => openChangeFeed(store));

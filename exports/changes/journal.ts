@@ -83,7 +83,7 @@ export function journalHashes(store: Store): (id: string, version: string) => Pr
 }
 
 async function firstNumbers(store: Store): Promise<number[]> {
-  const keys = await Array.fromAsync(store.list(prefix));
+  const keys = await Array.fromAsync(store.list(`${prefix}0`));
   return keys.map(({ key }) => firstOf(key)).filter((first) => !Number.isNaN(first));
 }
 

@@ -2,6 +2,7 @@
 // or whose file has another answer to whether the public may see it. On request, it also enters the failures.
 
 import path from 'node:path';
+import { isSettled } from '#catalogue/inventory.ts';
 import { isCleared } from '#pipeline/public/clearance.ts';
 import { historyFault } from '#pipeline/public/history.ts';
 import { needsReextraction } from '#pipeline/public/outdated.ts';
@@ -10,6 +11,7 @@ import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import {
   type DocumentState,
+  documentState,
   listDocuments,
   type RecordRef,
   readRecord,
@@ -38,6 +40,8 @@ export const nothingKnown = (): Known => ({ last: 0, documents: new Map(), failu
 export interface Reader {
   readonly publicStore?: ProtectedStore | undefined;
   readonly failures?: boolean;
+  /** Looks only at the documents in which the journal differs from the privacy check, instead of listing the store. */
+  readonly trustsCheck?: boolean;
 }
 
 /**
@@ -84,10 +88,13 @@ function note(known: Known, entries: readonly JournalEntry[]): void {
     else known.documents.set(document, { version, sha256, items, held, answer });
 }
 
-async function* changesIn(store: Store, known: Known, { publicStore, failures }: Reader): AsyncIterable<JournalEntry> {
-  const gone = new Set(known.documents.keys());
+async function* changesIn(store: Store, known: Known, reader: Reader): AsyncIterable<JournalEntry> {
+  const { publicStore, failures } = reader;
+  const ids = publicStore && reader.trustsCheck ? differing(known, publicStore) : undefined;
+  const only = ids && ids.length <= maxLookups ? ids : undefined;
+  const gone = new Set(known.documents.keys().filter((id) => only?.includes(id) ?? true));
   const failed = new Map<string, string>();
-  for await (const state of listDocuments(store)) {
+  for await (const state of only ? statesOf(store, only) : listDocuments(store)) {
     const { id, record, failure } = state;
     if (failure !== null) failed.set(id, path.posix.basename(failure.key, '.json'));
     if (record === null) continue;
@@ -109,6 +116,26 @@ async function* changesIn(store: Store, known: Known, { publicStore, failures }:
     if (version !== (known.failures.get(document) ?? null))
       yield { ...tombstone(document, 0), op: version === null ? 'resolved' : 'failure', version };
   }
+}
+
+/** Above this many documents, listing the store is cheaper than looking each one up. */
+const maxLookups = 200;
+
+function differing({ documents }: Known, { checked }: ProtectedStore): string[] {
+  return [...new Set([...documents.keys(), ...Object.keys(checked)])].sort().filter((id) => {
+    const [before, now] = [documents.get(id), checked[id]];
+    if (!before || !now) return !!(before ?? now?.version);
+    const held = !!(now.hold || now.isStale || now.awaits === 'answer' || now.isTakenDown);
+    const isSame =
+      before.version === now.version &&
+      !!before.held === held &&
+      (before.answer ?? 'by-wording') === (now.answer ?? 'by-wording');
+    return !isSame || !isSettled(now.fingerprint);
+  });
+}
+
+async function* statesOf(store: Store, ids: readonly string[]): AsyncIterable<DocumentState> {
+  for (const id of ids) yield await documentState(store, id);
 }
 
 async function isHeld(store: ProtectedStore, { damage, unapplied }: DocumentState, ref: RecordRef): Promise<boolean> {

@@ -11,6 +11,7 @@ export const csv: ExportFormat = {
   name: 'csv',
   summary: 'catalogue tables as CSV (RFC 4180), with datapackage.json',
   publicByDefault: false,
+  isTabular: true,
   async open(folder, settings) {
     await folder.put('datapackage.json', `${JSON.stringify(dataPackage(), null, 2)}\n`);
     return tabularWriter(folder, settings, writeTable);

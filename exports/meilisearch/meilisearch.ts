@@ -110,6 +110,7 @@ export const meilisearch: ExportFormat = {
   name: 'meilisearch',
   summary: 'Meilisearch documents, one per item, with index settings',
   publicByDefault: true,
+  isSearchFeed: true,
   async open(folder) {
     await putSettings(folder, settings);
     return feedWriter(meilisearchTarget(folder));

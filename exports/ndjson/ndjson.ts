@@ -8,7 +8,7 @@ export const ndjson: ExportFormat = {
   name: 'ndjson',
   summary: 'records.ndjson and items.ndjson, one record or item per line',
   publicByDefault: false,
-  namesMeetingsOfExtracts: true,
+  hasEachMeetingOnce: true,
   open: openNdjson,
   openPassages,
 };

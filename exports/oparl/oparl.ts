@@ -17,7 +17,7 @@ const shared: ReadonlySet<string> = new Set<keyof OParlDocument>(['body', 'organ
 export const oparl: ExportFormat = {
   name: 'oparl',
   summary: 'OParl 1.1 objects: meeting, agenda items, people, organizations, papers, one file per document',
-  publicByDefault: false,
+  publicByDefault: true,
   hasSettledDates: true,
   async open(folder, given, store) {
     const settings = { ...given, meetingIds: await readMeetingIds(given) };

@@ -11,6 +11,7 @@ export const opensearch: ExportFormat = {
   name: 'opensearch',
   summary: 'OpenSearch and Elasticsearch bulk requests, with an index template',
   publicByDefault: true,
+  isSearchFeed: true,
   async open(folder) {
     await folder.put('index-template.json', `${JSON.stringify(indexTemplate(), null, 2)}\n`);
     return feedWriter(bulkTarget(folder));

@@ -1,10 +1,13 @@
 // Reads what an earlier export left in a folder: whether it is public, and which files the user has added.
+
 import fs from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
 import { tables } from '#catalogue/tables/tables.ts';
+import { parseStored } from '#pipeline/store/objects/json.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isSystemFile } from '#pipeline/system/local-paths.ts';
+import { type Audience, outputNotes } from './destination.ts';
 
 /** Every export writes it. No folder without it is replaced. */
 export const manifestName = 'export.json';
@@ -41,9 +44,6 @@ const manifest = z.object({
 });
 type Manifest = z.infer<typeof manifest>;
 
-/** What an export may show. */
-export type Audience = Pick<Manifest, 'public' | 'onlyCleared'>;
-
 /** Null if the folder has no such file, or that of another program. */
 export function readEarlierExport(folder: string): Manifest | null {
   try {
@@ -53,21 +53,44 @@ export function readEarlierExport(folder: string): Manifest | null {
   }
 }
 
-/** Throws `bad_args` if the export would show more than a public export or website in that folder, or above it. */
-export function checkAudience(folder: string, audience: Audience): void {
+/** Where the folder of a dataset has its notes. */
+export const datasetNotes = '.minutebook/dataset.json';
+
+function outputIn(folder: string): (Audience & { readonly holds: string }) | null {
+  if (fs.existsSync(path.join(folder, '.minutebook', 'manifest.ndjson')))
+    return { holds: 'website', public: true, onlyCleared: false };
+  const notes = path.join(folder, datasetNotes);
+  if (fs.existsSync(notes)) return parseStored(outputNotes, fs.readFileSync(notes), notes);
   const earlier = readEarlierExport(folder);
-  const isSite = fs.existsSync(path.join(folder, '.minutebook', 'manifest.ndjson'));
+  return earlier && { ...earlier, holds: 'export' };
+}
+
+/** Throws `bad_args` if the export would show more than the output that is in `place`. */
+export function refuseWider(place: string, earlier: Audience & { readonly holds: string }, audience: Audience): void {
   const refusal = (holds: string, adds: string, option: string): MinutebookError =>
     new MinutebookError(
       'bad_args',
-      `${folder} holds ${holds}, and this export would add ${adds}. Add ${option}, or choose another folder.`,
+      `${place} holds ${holds}, and this export would add ${adds}. Add ${option}, or choose another folder.`,
     );
-  if (earlier?.onlyCleared && !audience.onlyCleared)
+  if (earlier.onlyCleared && !audience.onlyCleared)
     throw refusal('an export of approved documents', 'others', '--cleared');
-  if ((earlier?.public || isSite) && !audience.public)
-    throw refusal(isSite ? 'a public website' : 'a public export', 'closed and masked text', '--public');
+  if (earlier.public && !audience.public)
+    throw refusal(`a public ${earlier.holds}`, 'closed and masked text', '--public');
+}
+
+/** The same for a public export, dataset or website in that folder, or above it. */
+export function checkAudience(folder: string, audience: Audience): void {
+  const earlier = outputIn(folder);
+  if (earlier) refuseWider(folder, earlier, audience);
   if (path.dirname(folder) !== folder) checkAudience(path.dirname(folder), audience);
 }
+
+/** The paths of all its files, with `/` between folders. */
+export const filesBelow = (folder: string): string[] =>
+  fs
+    .readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => !entry.isDirectory())
+    .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, '/'));
 
 /** The paths in `folder` that its export did not write. A folder stands for all in it, unless `next` has it too. */
 export function addedFiles(folder: string, next: string): string[] {

@@ -9,7 +9,8 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { ensureFolder, isSystemFile } from '#pipeline/system/local-paths.ts';
 import { errnoOf, outputFault } from '#pipeline/system/system-errors.ts';
 import { isRunning } from '#pipeline/system/temporary-folders.ts';
-import { type Audience, addedFiles, checkAudience, manifestName, readEarlierExport } from './earlier-export.ts';
+import type { Audience } from './destination.ts';
+import { addedFiles, checkAudience, manifestName, readEarlierExport } from './earlier-export.ts';
 import { openTextFile, type TextFile } from './text-file.ts';
 
 export const manifestText = (manifest: object): string => `${JSON.stringify(manifest, null, 2)}\n`;

@@ -1,17 +1,21 @@
 // Tables into Parquet files, a group of rows in memory at a time.
-import type { DatabaseSync } from 'node:sqlite';
-import { fileWriter, parquetWriteRows } from 'hyparquet-writer';
+
+import { fileWriter, parquetWriteRows, type Writer } from 'hyparquet-writer';
 import type { ColumnType, Table } from '#catalogue/tables/column.ts';
 import type { ExportFormat } from '../format.ts';
 import { exportLimits } from '../limits.ts';
-import type { OutFolder } from '../output/out-folder.ts';
+import type { TableRow } from '../tabular/selected-tables.ts';
 import { rowsIn, tabularWriter } from '../tabular/tabular-writer.ts';
 
 export const parquet: ExportFormat = {
   name: 'parquet',
   summary: 'catalogue tables as Parquet, for DuckDB, pandas, Spark …',
   publicByDefault: false,
-  open: (folder, settings) => tabularWriter(folder, settings, writeTable),
+  isTabular: true,
+  open: (folder, settings) =>
+    tabularWriter(folder, settings, async (table, db) =>
+      writeParquet(fileWriter(await folder.filePath(`${table.name}.parquet`)), table, rowsIn(db, table)),
+    ),
 };
 
 /** Dates and times stay text, as in the catalogue: the paper may print days that no calendar has. */
@@ -25,11 +29,11 @@ const parquetTypes = {
   json: 'STRING',
 } as const satisfies Record<ColumnType, string>;
 
-async function writeTable(table: Table, db: DatabaseSync, folder: OutFolder): Promise<void> {
+export async function writeParquet(writer: Writer, table: Table, rows: Iterable<TableRow>): Promise<void> {
   const columns = Object.entries(table.columns);
   await parquetWriteRows({
-    writer: fileWriter(await folder.filePath(`${table.name}.parquet`)),
-    rows: typed(db, table),
+    writer,
+    rows: typed(rows, table),
     columns: columns.map(([name, { type, nullable }]) => ({
       name,
       type: parquetTypes[type],
@@ -45,11 +49,11 @@ async function writeTable(table: Table, db: DatabaseSync, folder: OutFolder): Pr
 }
 
 /** SQLite knows no true and false, and the writer takes 64-bit integers as bigints. */
-function* typed(db: DatabaseSync, table: Table): Iterable<Record<string, unknown>> {
+function* typed(rows: Iterable<TableRow>, table: Table): Iterable<Record<string, unknown>> {
   const named = (wanted: ColumnType): string[] =>
     Object.entries(table.columns).flatMap(([name, { type }]) => (type === wanted ? [name] : []));
   const [flags, integers] = [named('flag'), named('integer')];
-  for (const row of rowsIn(db, table)) {
+  for (const row of rows) {
     const values: Record<string, unknown> = { ...row };
     for (const flag of flags) if (values[flag] !== null) values[flag] = values[flag] === 1;
     for (const name of integers) if (values[name] !== null) values[name] = BigInt(Number(values[name]));

@@ -7,7 +7,7 @@ import { popoloDocument } from './document.ts';
 export const popolo: ExportFormat = {
   name: 'popolo',
   summary: 'Popolo JSON: people, organizations, events, motions and votes, one file per document',
-  publicByDefault: false,
+  publicByDefault: true,
   hasSettledDates: true,
   async open(folder, settings) {
     const meetings = await readMeetingFiles(settings);

@@ -5,6 +5,8 @@ import { type PushOrder, type PushSummary, pushChanges } from './push.ts';
 
 export interface FollowOptions {
   readonly intervalMilliseconds: number;
+  /** Runs each push. */
+  readonly push?: typeof pushChanges;
   /** Called after the first push, and after each that found changes. */
   onPush(summary: PushSummary): void;
   onRetry(message: string): void;
@@ -15,11 +17,12 @@ export interface FollowOptions {
  * aborted, or on a permanent error.
  */
 export async function followChanges(order: PushOrder, options: FollowOptions): Promise<never> {
-  options.onPush(await pushChanges(order));
+  const { push = pushChanges } = options;
+  options.onPush(await push(order));
   for (;;) {
     await sleep(options.intervalMilliseconds, undefined, { signal: order.signal });
     try {
-      const summary = await pushChanges({ ...order, reset: false });
+      const summary = await push({ ...order, reset: false, beforeWrite: undefined });
       if (summary.documents > 0) options.onPush(summary);
     } catch (error) {
       if (!(error instanceof MinutebookError) || (error.row.retry !== 'backoff' && error.code !== 'conflict'))

@@ -96,7 +96,7 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
       if (found) await write(stateId, found);
       return { identity, state: (found ?? own)?.state };
     },
-    isEmpty: async () => (await call(() => index.getDocuments({ limit: 0 }))).total === 0,
+    count: async () => (await call(() => index.getDocuments({ limit: 0 }))).total,
     async configure(earlier) {
       const current = await call(() => index.getSettings());
       await complete(() =>

@@ -43,9 +43,9 @@ export function openIndex({ url, index, environment, passages }: IndexAddress, a
       meta = mappings._meta;
       return { identity: settings.index.uuid, state: meta?.minutebook };
     },
-    async isEmpty() {
+    async count() {
       await call(() => client.indices.refresh({ index }));
-      return (await call(() => client.count({ index }))).body.count === 0;
+      return (await call(() => client.count({ index }))).body.count;
     },
     configure: () => call(() => applyDefinition(client, index, definition)),
     async drop() {

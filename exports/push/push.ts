@@ -32,6 +32,8 @@ export interface PushOrder extends SiteAddress {
   readonly reset?: boolean;
   /** Called before each push of the public view. */
   readonly protect: Protect;
+  /** Called when the index is known to be ours, and before its first document is sent. */
+  readonly beforeWrite?: (() => Promise<unknown>) | undefined;
   readonly batchBytes?: number;
   readonly signal?: AbortSignal;
   readonly startProgress?: (documents: number) => Progress;
@@ -65,6 +67,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const head = await feed.head(publicStore);
   if (order.reset) await index.drop();
   const state = await resumeState(index, head, { onlyPublic, onlyCleared });
+  await order.beforeWrite?.();
   const changes = state.cursor === head ? [] : await pendingChanges(feed, state.cursor);
   // A record that was made meanwhile is withheld. Noting that makes the next push send it.
   if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
@@ -101,7 +104,9 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
     progress?.end,
   );
   if (toSend.length > 0) await index.refresh?.();
-  if (saved.placements !== nameOf(digests)) await save({ placements: await sent.write(digests) });
+  const held = await index.count();
+  if (saved.placements !== nameOf(digests) || saved.count !== held)
+    await save({ placements: await sent.write(digests), count: held });
   if (isMoved) await sent.deleteAllBut(nameOf(digests));
   const { uncleared, leftOut, outdated, damaged, undecided } = tally;
   const unanswered = publicStore ? lackingIn(publicStore.checked).unanswered : 0;

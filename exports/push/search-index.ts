@@ -42,7 +42,8 @@ export interface SearchIndex {
   readonly missingStateAdvice?: string;
   /** Creates the index if it is missing. */
   open(): Promise<IndexInfo>;
-  isEmpty(): Promise<boolean>;
+  /** Of all that it holds. */
+  count(): Promise<number>;
   /** Adds the fields of this release, and keeps the administrator's settings. `earlier` last configured the index. */
   configure(earlier?: string): Promise<void>;
   /** Leaves no document and no state, but keeps what a search team has added. */

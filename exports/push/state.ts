@@ -26,6 +26,8 @@ const pushState = z.object({
     .string()
     .regex(/^[0-9a-f]{16}$/)
     .optional(),
+  /** What the index held after the last complete push. */
+  count: z.int().optional(),
   /** The ids of the documents that were sent with doubtful matches of a mask. */
   undecided: z.array(z.string()).optional(),
 });
@@ -55,13 +57,17 @@ export async function resumeState(index: SearchIndex, head: string, audience: Au
   const format = index.passages ? formats.passages : formats.items;
   const conflict = saved === null ? 'has documents that push did not write' : conflictOf(saved, head, audience, format);
   const advice = saved === null && index.missingStateAdvice ? ` ${index.missingStateAdvice}` : '';
-  if (conflict !== null && (saved !== null || !(await index.isEmpty())))
+  const count = await index.count();
+  if (conflict !== null && (saved !== null || count > 0))
     throw new MinutebookError(
       'bad_args',
       `The index ${index.name} ${conflict}. Choose another with --index, or delete and refill it with --reset.${advice}`,
     );
   const version = `${packageFile.version}-${catalogueVersion(true)}-${fieldsVersion}`;
-  if (saved?.version === version && saved.public === onlyPublic && !!saved.cleared === onlyCleared) return saved;
+  // An index that was emptied keeps its state.
+  const isWhole = count >= (saved?.count ?? 1);
+  if (isWhole && saved?.version === version && saved.public === onlyPublic && !!saved.cleared === onlyCleared)
+    return saved;
   // Replaying the whole feed rewrites every item and deletes those that are now withheld.
   const start: PushState = {
     format,

@@ -1,4 +1,6 @@
 // Chooses the catalogue that an export selects from.
+import { differingFromCheck } from '#catalogue/inventory.ts';
+import { readSnapshot } from '#catalogue/live/snapshot.ts';
 import { catalogueFileOrTemporary, clearedCatalogueFile, publicCatalogueFile } from '#catalogue/location.ts';
 import { updateCatalogue } from '#catalogue/update.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
@@ -30,5 +32,21 @@ export function exportCatalogue({ store, catalogue, publicStore, onlyCleared, si
     return onlyCleared ? clearedCatalogueFile(full) : publicCatalogueFile(full);
   };
   const options = { store, public: publicStore?.checked, onlyCleared, onProgress: () => signal.throwIfAborted() };
-  return { update: async () => (await updateCatalogue({ ...options, file: locate() })).file };
+  return {
+    async update() {
+      const file = locate();
+      return (await updateCatalogue({ ...options, file, only: publicStore && (await changedIn(file, publicStore)) }))
+        .file;
+    },
+  };
+}
+
+/** Above this many documents, listing the store is cheaper than looking each one up. */
+const maxLookups = 200;
+
+/** The privacy check has looked at the store, so a public catalogue need not list it again. Undefined stands for all. */
+async function changedIn(file: string, { checked }: ProtectedStore): Promise<string[] | undefined> {
+  // The update reports or mends a file that cannot be read.
+  const found = await readSnapshot(file, true, (db) => differingFromCheck(db, checked)).catch(() => null);
+  return found && found.result.length <= maxLookups ? found.result : undefined;
 }

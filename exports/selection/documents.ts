@@ -10,7 +10,7 @@ import type { MinutesRecord } from '#schemas/record.ts';
 import type { Change } from '../changes/entry.ts';
 import { openChangeFeed } from '../changes/feed.ts';
 import type { Gone, Shown } from '../format.ts';
-import type { Placements } from '../search/placements.ts';
+import type { Placement, Placements } from '../search/placements.ts';
 import { type Filter, matches } from './filter.ts';
 
 export interface Selection {
@@ -30,9 +30,11 @@ interface CheckedSelection extends Omit<Selection, 'onlyPublic'> {
   readonly publicStore: ProtectedStore | undefined;
   /** Whether each meeting of the catalogue matches the filter. */
   readonly catalogued: ReadonlyMap<string, boolean> | undefined;
-  /** Set for a search feed, in which a paper changes with its minutes. */
   readonly placements?: Placements | undefined;
-  readonly allVersions?: boolean | undefined;
+  /** True for a document that the format leaves out, because another counts instead. */
+  isSuperseded?(placement: Placement): boolean;
+  /** From `differencesSince`. */
+  readonly differences?: ReadonlyMap<string, ReadonlySet<string>> | undefined;
 }
 
 /** A withheld document has no meeting in the public catalogue, but must be counted and listed as withheld. */
@@ -48,6 +50,7 @@ export interface Step {
   /** The document has a public view, but is not cleared for publication. */
   readonly uncleared?: boolean;
   readonly omission?: Omission | undefined;
+  readonly superseded?: boolean;
 }
 
 /** One step for each document: shown, gone, or passed over by the filter. In the order of ids. */
@@ -85,9 +88,12 @@ interface Altered {
 async function* changedDocuments(store: Store, selection: CheckedSelection, since: string): AsyncIterable<Step> {
   const altered = await changesByDocument(store, since);
   const changedIds = new Set(altered.keys());
-  for (const [document, { version, sources, successor = '' }] of selection.placements ?? [])
-    if (!changedIds.has(document) && [...sources, successor].some((source) => changedIds.has(source)))
+  const { placements, publicStore, differences = linkedTo(changedIds, placements) } = selection;
+  for (const document of differences.keys()) {
+    const version = (placements?.get(document) ?? publicStore?.checked[document])?.version;
+    if (version && !changedIds.has(document))
       altered.set(document, { version, changed: new Set(), removed: new Set() });
+  }
   for (const [document, { version: named, changed, removed }] of [...altered].sort(([one], [other]) =>
     one < other ? -1 : 1,
   )) {
@@ -103,14 +109,28 @@ async function* changedDocuments(store: Store, selection: CheckedSelection, sinc
     const items = [...found.record.items.map(({ id }) => id), ...removed].filter((id) => !left.has(id));
     const gone = record === null || items.length > 0 ? { document, items, whole: record === null } : null;
     const withheldItems = found.record.items.length - left.size;
-    // A clearance changes no item, but makes all of them new to the reader. So does a change to a paper's minutes.
-    const isWhole = selection.onlyCleared || !changedIds.has(document);
+    // A clearance changes no item, but makes all of them new to the reader. So does another place in the catalogue.
+    const parts = differences.get(document) ?? new Set();
+    const isWhole = selection.onlyCleared || !changedIds.has(document) || parts.has('place');
     yield {
       gone,
-      shown: record && { record, version, changed: isWhole ? left : changed, withheldItems },
+      shown: record && {
+        record,
+        version,
+        changed: isWhole ? left : changed.union(left.intersection(parts)),
+        withheldItems,
+      },
       ...rest,
     };
   }
+}
+
+/** A cursor of the change feed names no digests. It can only tell which documents take their place from a changed one. */
+function linkedTo(changed: ReadonlySet<string>, placements: Placements = new Map()): Map<string, ReadonlySet<string>> {
+  const linked = [...placements].filter(([, { sources, successor = '' }]) =>
+    [...sources, successor].some((id) => changed.has(id)),
+  );
+  return new Map(linked.map(([id]) => [id, new Set()]));
 }
 
 async function changesByDocument(store: Store, since: string): Promise<Map<string, Altered>> {
@@ -134,9 +154,10 @@ function later(before: Altered | undefined, { version, changed, removed }: Chang
 async function visible(
   record: MinutesRecord,
   version: string,
-  { publicStore, onlyCleared, placements, allVersions }: CheckedSelection,
-): Promise<PublicView & Pick<Step, 'uncleared' | 'omission'>> {
-  if (!allVersions && placements?.get(record.id)?.successor) return { record: null, withheld: [] };
+  { publicStore, onlyCleared, placements, isSuperseded }: CheckedSelection,
+): Promise<PublicView & Pick<Step, 'uncleared' | 'omission' | 'superseded'>> {
+  const placement = placements?.get(record.id);
+  if (placement && isSuperseded?.(placement)) return { record: null, withheld: [], superseded: true };
   if (!publicStore) return { record, withheld: [] };
   const view = await readPublicView(publicStore, record, version, { clearance: onlyCleared ? 'required' : undefined });
   const { record: shown, withheld, uncleared, omission } = view;

@@ -69,13 +69,15 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     root: folder.root,
     edits,
   });
-  if (archive.meetings.length === 0 && folder.previousOptions === null && !bucket?.hasSite)
+  if (archive.meetings.length === 0 && folder.previousOptions === null && !bucket?.hasSite) {
+    await run.beforeWrite?.();
     return {
       written: false,
       ...reportOn(db, new Map()),
       files: { written: 0, unchanged: 0, deleted: 0 },
       droppedOptions: [],
     };
+  }
 
   const pdfs = await addPdfs(folder, db, run, options.pdf === false ? [] : [...archive.meetings, ...archive.extracts]);
   const site = siteOf(archive, folder, options, { ownerLinks, baseUrl, lastingIdOf, feeds });
@@ -112,9 +114,10 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const copies = copiesFolder(run, folder.root);
   const editedPaths = folder.saveEdited(copies);
   const edited = editedPaths.length > 0 && { edited: { paths: editedPaths, copies } };
+  if (!bucket) await run.beforeWrite?.();
   const committed = folder.commit(given.sort());
   dropWaitingPdfs(db);
-  const changes = (await bucket?.send(folder.root, run.signal)) ?? committed;
+  const changes = (await bucket?.send(folder.root, run)) ?? committed;
   const texts = withheldTexts.length > 0 && { withheldTexts };
   return { written: true, ...reportOn(db, pdfs.errors), ...texts, ...edited, files: changes, droppedOptions };
 }

@@ -54,8 +54,10 @@ export function withoutVersions(summary: ExportSummary, itemCounts: readonly num
   return { ...summary, documents: summary.documents - itemCounts.length, items, superseded: itemCounts.length };
 }
 
-/** One row at a time. In the catalogue, a paper has a row in `meetings` only to own its text. */
-export function rowsIn(db: DatabaseSync, { name }: Table): Iterable<TableRow> {
-  const held = name === meetings.name ? `WHERE id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')})` : '';
-  return db.prepare(`SELECT * FROM ${name} ${held} ORDER BY rowid`).iterate();
-}
+/** The FROM and WHERE clauses. In the catalogue, a paper has a row in `meetings` only to own its text. */
+export const exportedRows = ({ name }: Table): string =>
+  `FROM ${name} ${name === meetings.name ? `WHERE id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')})` : ''}`;
+
+/** One row at a time. */
+export const rowsIn = (db: DatabaseSync, table: Table): Iterable<TableRow> =>
+  db.prepare(`SELECT * ${exportedRows(table)} ORDER BY rowid`).iterate();

@@ -26,6 +26,11 @@ export interface Catalogue {
   linksEdited(): Promise<void>;
   /** Reports that any document may have changed. */
   allChanged(): void;
+  /**
+   * For the rest of this task, the privacy check learns of other programs' changes from the store's logs. With `isAnew`,
+   * it first lists the store once. A live catalogue has its own way.
+   */
+  followLogs?(isAnew?: boolean): void;
   /** Waits until the full catalogue has every reported change, also those in the background. */
   caughtUp(): Promise<void>;
   /** The path of the full catalogue, which need not exist yet. */

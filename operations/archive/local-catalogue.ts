@@ -31,10 +31,19 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   /** The documents that have been reported since. An empty set stands for an edit of bodies or people. */
   let reported: Set<string> | undefined;
   let boundary: Protect | undefined;
+  let logs: 'follow' | 'restart' | undefined;
+
+  async function updateForCheck(file: string, ids: readonly string[] | null): Promise<unknown> {
+    if (logs === undefined) return updater.update({ file });
+    const { forgetPosition, updateFromLogs } = await import('#catalogue/live/logged-changes.ts');
+    if (logs === 'restart') forgetPosition(file);
+    logs = 'follow';
+    return updateFromLogs(store, file, ids ?? [], (only) => updater.update({ file, only }));
+  }
 
   const check = async (id: string | null | undefined, isSearch = false): Promise<ProtectedStore> => {
     const { localBoundary } = await import('#catalogue/protection/local.ts');
-    boundary ??= localBoundary(store, { ...options, update: (file) => updater.update({ file }) });
+    boundary ??= localBoundary(store, { ...options, update: updateForCheck });
     const result = await boundary(id);
     // Other outputs count the unanswered documents themselves, within their filters.
     if (id === undefined) options.onLacking?.({ ...lackingIn(result.checked), ...(!isSearch && { unanswered: 0 }) });
@@ -91,7 +100,10 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
       for (const id of only) reported?.delete(id);
     },
     allChanged() {
-      [full, shown] = [undefined, undefined];
+      [full, shown, logs] = [undefined, undefined, undefined];
+    },
+    followLogs(isAnew) {
+      logs = isAnew ? 'restart' : 'follow';
     },
     caughtUp: async () => void (await updatedFull()),
     async status(isPublic) {

@@ -13,7 +13,9 @@ export interface ServiceOptions {
   readonly redis?: URL | null;
   /** The absolute path of the folder for the website, if the operator gave one. */
   readonly site?: string | undefined;
-  /** Milliseconds between updates of the sources and outputs. Without it, they run only when asked. */
+  /** The folder or bucket in which the operator wants a dataset. */
+  readonly dataset?: string | undefined;
+  /** Milliseconds between updates of the sources. Without it or `dataset`, outputs too are written only when asked. */
   readonly updateEvery?: number | undefined;
   /** Lets an update fetch from this machine and its network. */
   readonly allowPrivateAddresses?: boolean | undefined;

@@ -4,6 +4,7 @@ import type { UploadContext } from '#pipeline/jobs/intake/upload-batch.ts';
 import { UploadBatch } from '#pipeline/jobs/intake/upload-batch.ts';
 import { Builds } from './builds/builds.ts';
 import { ModelConnection } from './model/connection.ts';
+import { Outputs } from './outputs.ts';
 import type { KeepPending, PendingOptions } from './pending-notifications.ts';
 import { openPendingNotifications } from './pending-notifications.ts';
 import type { Log, ServiceContext } from './resources.ts';
@@ -15,6 +16,7 @@ export interface Services {
   readonly model: ModelConnection;
   readonly builds: Builds;
   readonly updates: Updates;
+  readonly outputs: Outputs;
   readonly learning: LearningJobs;
   /** `batch` is from `intake.openBatch`. */
   openUpload(batch: string, options: Omit<UploadContext, 'intake' | 'store' | 'rebuilder'>): UploadBatch;
@@ -28,6 +30,7 @@ export function openServices(context: ServiceContext, log: Log): Services {
     model: new ModelConnection(context, log),
     builds,
     updates: new Updates(context, builds, log),
+    outputs: new Outputs(context, builds, log),
     learning: new LearningJobs(context),
     openUpload: (batch, options) => new UploadBatch(batch, { ...context, ...options }),
     openPendingNotifications: (options) => openPendingNotifications(context, options, log),

@@ -1,4 +1,4 @@
-// Tells what a website or an index lacks or risks after an update has written it.
+// Tells what an output lacks or risks after an update has written it.
 import type { PushSummary } from '#exports/push/push.ts';
 import type { PublishReport } from '#exports/site/options.ts';
 import { editedText } from '#exports/site/report.ts';
@@ -57,8 +57,11 @@ export function problemsOfSite(report: PublishReport): Problem[] {
   ];
 }
 
-/** A push counts only the documents that have changed, so the check of a public index tells what else it lacks. */
-export function problemsOfIndex(summary: PushSummary, checked: Checked | undefined): Problem[] {
+/** A push counts only the documents that have changed, so the check of a public index or dataset tells what else it lacks. */
+export function problemsOfData(
+  summary: Pick<PushSummary, 'unanswered' | 'outdated' | 'undecided'>,
+  checked: Checked | undefined,
+): Problem[] {
   const isBehind = Object.values(checked ?? {}).some(({ hold, isStale }) => (hold ? hold !== 'superseded' : isStale));
   return [
     ...alarmsOf(summary.unanswered, isBehind || !!summary.outdated),

@@ -25,7 +25,7 @@ export class OutputWriter implements AsyncDisposable {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     return this.#writes.add(async () => {
-      this.#results = await updateEachOutput(this.#context, force, this.#call, this.#results);
+      this.#results = await updateEachOutput(this.#context, { force }, this.#call, this.#results);
       return this.#results;
     });
   }

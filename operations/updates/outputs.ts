@@ -1,17 +1,15 @@
-// Publishes and pushes to the remembered outputs whose inputs have changed.
+// Writes the remembered outputs whose inputs have changed, or that no longer hold what was written.
 import fs from 'node:fs';
-import path from 'node:path';
-import { hasSiteState } from '#exports/site/folder/site-folder.ts';
 import { siteVersion } from '#exports/site/version.ts';
-import type { Checked, ProtectedStore } from '#pipeline/public/protected-store.ts';
-import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
-import { MinutebookError } from '#pipeline/system/errors.ts';
-import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
-import { isSource, type Place, type PlaceResult } from '#schemas/updates.ts';
+import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { type OutputKind, outputKind, type Place, type PlaceResult } from '#schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
-import { type Call, parseInput } from '../tasks/task.ts';
+import type { Call } from '../tasks/task.ts';
 import { internalInputs, publicInputs } from './inputs.ts';
-import { digestOf, isPaused, readPlaces } from './places.ts';
+import { lockOutput } from './lock.ts';
+import { outputKinds, requireFolder, type Written } from './output-kinds.ts';
+import { changePlace, digestOf, isPaused, readPlaces } from './places.ts';
 import { type Attempt, failedWith, joinResults, pausedResult, saveResult } from './results.ts';
 
 export interface PlaceHooks {
@@ -19,18 +17,21 @@ export interface PlaceHooks {
   readonly onPlace?: ((place: Pick<Place, 'kind' | 'place'>) => void) | undefined;
 }
 
-/** `isComplete` is false if the next update should try again, even though nothing has changed. */
-type Written = Pick<Attempt, 'count' | 'problems'> & Sameness & { readonly isComplete: boolean };
-
-interface Sameness {
-  /** A website was built again, and no file of it changed. */
-  readonly isSame?: boolean | undefined;
+interface Scope {
+  /** Also writes those in which nothing has changed. */
+  readonly force: boolean;
+  /** Default: all. */
+  readonly kinds?: readonly OutputKind[] | undefined;
+  /** No output is asked what it holds. */
+  readonly followsLogs?: boolean;
 }
 
-/** The caller holds the lock. A failure of one output stops no other. `earlier` are the results of this update so far. */
+type Outcome = Attempt & Pick<Written, 'isSame'>;
+
+/** A failure of one output stops no other. `earlier` are the results of this update so far. */
 export async function updateEachOutput(
   context: TaskContext,
-  force: boolean,
+  { force, kinds = outputKind.options, followsLogs = false }: Scope,
   { signal, onPlace }: Call<PlaceHooks>,
   earlier: readonly PlaceResult[] = [],
 ): Promise<PlaceResult[]> {
@@ -48,32 +49,30 @@ export async function updateEachOutput(
     if (check === undefined) [check, isFresh] = [context.protectAll(), true];
     return publicInputs(await check);
   }
-  async function attempt(output: Place): Promise<Attempt & Sameness> {
-    const { kind, place, options, logo } = output;
-    // It may be on a drive that is not connected, or a preview that was thrown away.
-    if (kind === 'site' && !isS3Address(place) && !hasSiteState(place))
-      throw new MinutebookError('bad_args', 'The website is no longer there. Publish it again, or remove this output.');
+  async function attempt(output: Place): Promise<Outcome> {
+    const { options, logo } = output;
+    const { ask, write } = outputKinds[outputKind.parse(output.kind)];
+    requireFolder(output);
     const logoTime = typeof options.logo === 'string' && fs.statSync(options.logo, { throwIfNoEntry: false })?.mtimeMs;
     const stamp = digestOf(siteVersion, options, logo, logoTime, await inputsOf(output));
-    if (!force && output.stamps.includes(stamp))
+    const held = async (): Promise<string[]> => (followsLogs ? [] : [digestOf(await ask(store, output, signal))]);
+    if (!force && output.stamps.includes(stamp) && (await held()).every((each) => output.stamps.includes(each)))
       return { state: 'unchanged', count: output.last?.count ?? 0, problems: [] };
     onPlace?.(output);
-    const write = kind === 'site' ? publishTo : pushTo;
+    await using _alarm = alarmIfSlow(store, output);
+    await using _lock = await lockOutput(store, output, signal);
     const checked = options.all ? undefined : (await check)?.checked;
-    const writing = write({ ...context, protectAll }, output, signal, checked);
+    const writing = write({ ...context, protectAll }, output, { signal, checked, followsLogs });
     const { problems, isComplete, ...written } = await writing.finally(() => {
       isFresh = false;
     });
-    const stamps = isComplete ? [stamp] : [];
+    const stamps = isComplete ? [stamp, ...(await held())] : [];
     return { state: 'updated', ...written, stamps, problems: problems.map((problem) => ({ ...problem, stamp })) };
   }
-  const outputs = (await readPlaces(store)).places.filter((place) => !isSource(place));
+  const outputs = (await readPlaces(store)).places.filter((place) => kinds.some((kind) => kind === place.kind));
   return Array.fromAsync(outputs, async (output) => {
     if (isPaused(store, output)) return pausedResult(output);
-    const result: Attempt & Sameness = await attempt(output).catch((error: unknown) => ({
-      ...failedWith(error),
-      stamps: [],
-    }));
+    const result: Outcome = await attempt(output).catch((error: unknown) => ({ ...failedWith(error), stamps: [] }));
     signal.throwIfAborted();
     const saved = await saveResult(store, output, result);
     const before = earlier.find(({ id }) => id === output.id);
@@ -81,27 +80,29 @@ export async function updateEachOutput(
   });
 }
 
-async function publishTo(context: TaskContext, { place, options, logo }: Place, signal: AbortSignal): Promise<Written> {
-  const { publish } = await import('../tasks/output/publish.ts');
-  const { problemsOfSite } = await import('./output-problems.ts');
-  await using temporary = logo ? await fs.promises.mkdtempDisposable(temporaryPrefix('minutebook-logo-')) : undefined;
-  const given = temporary && { logo: path.join(temporary.path, 'logo') };
-  if (given && logo) fs.writeFileSync(given.logo, logo, 'base64');
-  const input = parseInput(publish.input, { ...options, ...given, out: place, remember: false });
-  const report = await publish.run(context, input, { signal });
-  const isSame = report.files.written + report.files.deleted === 0;
-  const isComplete = report.withoutPdf.length === 0;
-  return { count: report.published, problems: problemsOfSite(report), isSame, isComplete };
-}
+/** With the wait for its batch, a change has then taken about a minute. */
+const slowMilliseconds = 45_000;
 
-async function pushTo(
-  context: TaskContext,
-  { options }: Place,
-  signal: AbortSignal,
-  checked: Checked | undefined,
-): Promise<Written> {
-  const { push } = await import('../tasks/output/push.ts');
-  const { problemsOfIndex } = await import('./output-problems.ts');
-  const summary = await push.run(context, parseInput(push.input, { ...options, remember: false }), { signal });
-  return { count: summary.documents, problems: problemsOfIndex(summary, checked), isComplete: !summary.outdated };
+/** Says that an output is behind while it takes long to write. Its next result ends that. */
+function alarmIfSlow(store: Store, { id }: Place): AsyncDisposable {
+  let saving: Promise<unknown> | undefined;
+  const timer = setTimeout(() => {
+    const time = new Date().toISOString();
+    const alarm = {
+      code: 'behind',
+      message: 'It is still being written, and lacks the latest changes.',
+      isAlarm: true,
+      since: time,
+    };
+    saving = changePlace(store, id, ({ last = { time, count: 0, problems: [] }, ...place }) => ({
+      ...place,
+      last: { ...last, problems: [...last.problems, alarm] },
+    })).catch(() => undefined);
+  }, slowMilliseconds);
+  return {
+    async [Symbol.asyncDispose]() {
+      clearTimeout(timer);
+      await saving;
+    },
+  };
 }

@@ -50,9 +50,14 @@ export const overlaps = (one: string, other: string): boolean => isIn(one, other
 
 /** A source would import the website's own files, and the website could then no longer be updated. */
 export async function requireNoSiteAt(store: Store, bucket: string): Promise<void> {
-  const site = (await readPlaces(store)).places.find(({ kind, place }) => kind === 'site' && overlaps(place, bucket));
+  const site = (await readPlaces(store)).places.find(
+    ({ kind, place }) => ['site', 'dataset'].includes(kind) && overlaps(place, bucket),
+  );
   if (site)
-    throw new MinutebookError('bad_args', `${bucket} overlaps the website ${site.place}. Import another prefix.`);
+    throw new MinutebookError(
+      'bad_args',
+      `${bucket} overlaps the ${site.kind === 'site' ? 'website' : site.kind} ${site.place}. Import another prefix.`,
+    );
 }
 
 /** Does nothing if it has been removed meanwhile. */

@@ -61,3 +61,6 @@ export function windowsName(name: string): string {
 }
 
 export const isWebAddress = (text: string): boolean => /^https?:\/\//i.test(text);
+
+/** Of any kind, also with one slash too few. A single letter is a drive of Windows. */
+export const isAddress = (text: string): boolean => /^[a-z][a-z0-9+.-]{1,15}:[\\/]/i.test(text);

@@ -99,6 +99,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/tasks/upgrade.ts',
     'operations/tasks/versions.ts',
     'operations/updates/inputs.ts',
+    'operations/updates/output-kinds.ts',
     'operations/updates/output-problems.ts',
     'operations/updates/outputs.ts',
     'operations/updates/take-downs.ts',

@@ -35,7 +35,7 @@ it.each([true, false])('is sent again with its meeting when the minutes arrive; 
   const index: SearchIndex = {
     name: 'test',
     open: async () => ({ identity: 'one', state }),
-    isEmpty: async () => sent.size === 0,
+    count: async () => sent.size,
     configure: async () => undefined,
     drop: async () => sent.clear(),
     encode: (document) => JSON.stringify(sent.set(document.document, document).size),

@@ -4,6 +4,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { writeDataset } from '#exports/dataset/dataset.ts';
 import { lexicons } from '#extractors/languages/languages.ts';
 import { bookOf, meetingPage } from '#fixtures/transcribed/book.ts';
 import { exportOf } from '#fixtures/transcribed/formats.ts';
@@ -11,8 +12,9 @@ import { profile, profileVersion } from '#schemas/learning/profile.ts';
 import { minutesRecord } from '#schemas/record.ts';
 import { head, margin, pageFile, region } from '../pipeline/transcriptions/page-files.ts';
 import { byModel, importedStore } from '../pipeline/transcriptions/stored-book.ts';
+import { withBoundary } from '../protected.ts';
 import { toolFolder } from '../servers/program.ts';
-import { exported, removeFolders } from './exporting.ts';
+import { emptyFolder, exported, newCatalogue, removeFolders, selection } from './exporting.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 
 afterAll(removeFolders);
@@ -29,8 +31,14 @@ const records = [
 ];
 const store = await storeOf(records);
 
-it('frictionless accepts the CSV data package', async () => {
-  const { folder } = await exported(store, 'csv');
+async function datasetFolder(): Promise<string> {
+  const [out, { protect }, { signal }] = [emptyFolder(), withBoundary(store), new AbortController()];
+  await writeDataset({ store, protect, catalogue: newCatalogue(), selection, out, signal });
+  return out;
+}
+
+it.each(['csv', 'json'])('frictionless accepts the data package of %s', async (format) => {
+  const folder = format === 'json' ? await datasetFolder() : (await exported(store, format)).folder;
   const { stdout } = spawnSync(program('frictionless'), ['validate', '--json', 'datapackage.json'], { cwd: folder });
   const report = JSON.parse(stdout.toString());
   expect([report, ...report.tasks].flatMap(({ errors }) => errors)).toEqual([]);

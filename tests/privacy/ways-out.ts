@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { calling, stating } from '../assist/asking.ts';
+import { textIn } from '../exports/dataset/reader.ts';
 import { startScriptedModel } from '../servers/model.ts';
 import type { Outlets } from './outlets.ts';
 import { feedsOfSite, pdfTextBelow, textBelow } from './written-files.ts';
@@ -89,6 +90,14 @@ export const waysOut: readonly WayOut[] = [
     async ask({ cli, folder }) {
       await cli('export', '--to', 'csv', '--public', '--out', path.join(folder, 'tables'));
       return textBelow(path.join(folder, 'tables'));
+    },
+  },
+  {
+    name: 'dataset',
+    files: ['exports/dataset/dataset.ts'],
+    async ask({ cli, folder }) {
+      await cli('export', '--to', 'json', '--no-remember', '--out', path.join(folder, 'dataset'));
+      return textIn(path.join(folder, 'dataset'));
     },
   },
   {

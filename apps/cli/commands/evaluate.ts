@@ -15,7 +15,7 @@ import { addModelOptions } from '../assist/options.ts';
 import { exitCodeOfAssist, showAssistReport } from '../assist/report.ts';
 import { addExamples } from '../examples.ts';
 import { withLabelledPages } from '../labelled-pages.ts';
-import { noTaggerOption, wholeNumber } from '../options.ts';
+import { localPath, noTaggerOption, wholeNumber } from '../options.ts';
 import { forceProfileOption, type ProfileOptions, profileOption } from '../profile-options.ts';
 import { startCounting } from '../progress/counting.ts';
 import { displayRun } from '../reported-run.ts';
@@ -45,7 +45,7 @@ export function addEvaluate(program: Command): void {
         'files are extracted first. docs/evaluation.md defines the scoring.',
     )
     .requiredOption('--gold <dir>', 'folder with NAME.gold.json files (searched recursively)')
-    .option('--out <dir>', 'folder with extracted NAME.json files')
+    .option('--out <dir>', 'folder with extracted NAME.json files', localPath)
     .option('--only <text>', 'only gold files whose path contains this text')
     .option('--verbose', 'list every missed or spurious fact')
     .option('--leave-out', 'also score each folder and template by itself, and score the other documents without it')

@@ -11,6 +11,7 @@ export const pausedText = 'paused, because it was remembered in another copy of 
 
 export function countText(kind: PlaceKind, count: number, replaced = 0): string {
   if (kind === 'site') return `${counted(count, 'document')} published`;
+  if (kind === 'dataset') return `${counted(count, 'meeting')} in the dataset`;
   if (kind === 'index') return `${counted(count, 'document')} sent`;
   return `${counted(count, 'file')} read${replaced > 0 ? ` (${counted(replaced, 'new version')})` : ''}`;
 }
@@ -32,7 +33,7 @@ export function outputLines(results: readonly PlaceResult[]): string[] {
     const told = problems.filter(isTold);
     const fresh = told.filter(({ isNew }) => isNew);
     const done = {
-      updated: count > 0 || kind === 'site' ? countText(kind, count, replaced) : 'nothing new',
+      updated: count > 0 || kind === 'site' || kind === 'dataset' ? countText(kind, count, replaced) : 'nothing new',
       unchanged: 'no changes',
       failed: pc.red('failed'),
       paused: pausedText,

@@ -68,6 +68,11 @@ export function Builds(): ReactNode {
           <input type="checkbox" checked={all} required={format === 'bagit'} onChange={() => setAll(!all)} />
           {t.all}
         </label>
+        {data?.dataset && (
+          <p className="muted">
+            {t.datasetPlace} <code>{data.dataset}</code>
+          </p>
+        )}
       </BuildForm>
     </div>
   );

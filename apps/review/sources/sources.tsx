@@ -75,7 +75,8 @@ function PlaceRow({ options, latestMeeting, isSilent, bodies = [], ...shown }: S
   const hasFailed = last?.count === 0 && last.problems.some(({ path }) => path === undefined);
   const { count = 0, replaced = 0 } = last ?? {};
   const counts = [
-    (count > replaced || replaced === 0) && t[kind === 'site' || kind === 'index' ? kind : 'read'](count - replaced),
+    (count > replaced || replaced === 0) &&
+      t[kind === 'site' || kind === 'index' || kind === 'dataset' ? kind : 'read'](count - replaced),
     replaced > 0 && t.replaced(replaced),
   ];
   const excluded = [options.excludeBodies ?? [], options.exclude ?? []].flat().map((name) => name || t.noBody);

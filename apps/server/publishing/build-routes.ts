@@ -16,11 +16,12 @@ const config = { scope: 'review' } as const;
 const params = z.object({ id: z.uuid() });
 const buildList = z.object({
   builds: z.array(buildStatus),
+  dataset: z.string().nullable().describe('as given with --dataset: where the server keeps a dataset current'),
   siteFolder: z.string().nullable().describe('as given with --site; null if the site is built in a temporary folder'),
 });
 export type BuildList = z.infer<typeof buildList>;
 
-export async function addBuildRoutes(app: App, { services: { builds }, site }: ServerContext): Promise<void> {
+export async function addBuildRoutes(app: App, { services: { builds }, site, dataset }: ServerContext): Promise<void> {
   app.addHook('onClose', () => builds.discard());
   app.get(
     '/v1/site-settings',
@@ -33,7 +34,7 @@ export async function addBuildRoutes(app: App, { services: { builds }, site }: S
   app.get(
     '/v1/builds',
     { config, schema: { summary: 'The latest website and export', response: { 200: buildList, ...errorResponses } } },
-    async () => ({ builds: await builds.list(), siteFolder: site ?? null }),
+    async () => ({ builds: await builds.list(), siteFolder: site ?? null, dataset: dataset ?? null }),
   );
   const started = { 202: buildStatus, ...errorResponses };
   app.post(

@@ -23,10 +23,11 @@ const source = z.strictObject({
 });
 const response = { 200: updateStatus, ...errorResponses };
 
-export function addSourceRoutes(app: App, { archive, services: { updates }, closing }: ServerContext): void {
+export function addSourceRoutes(app: App, { archive, services: { updates, outputs }, closing }: ServerContext): void {
   const { allowPrivateAddresses } = updates;
   app.addHook('onListen', async () => updates.repeat());
-  app.addHook('onClose', () => updates.close());
+  app.addHook('onReady', () => outputs.start());
+  app.addHook('onClose', () => Promise.all([updates.close(), outputs.close()]));
   const thenStatus = (change: Promise<unknown>) => change.then(() => updates.status());
   app.get(
     '/v1/sources',

@@ -7,10 +7,7 @@ import { listFiles, type Run, type StoredFile } from './sources.ts';
 
 export class HiddenMeanwhile extends MinutebookError {
   constructor() {
-    super(
-      'conflict',
-      'Something was masked, closed or withdrawn during the build, so the site stays as it was. Build it again.',
-    );
+    super('conflict', 'Something was masked, closed or withdrawn during the build, so it was stopped. Build it again.');
   }
 }
 

@@ -12,6 +12,8 @@ export interface Run {
   /** The cache of the site lies beside this file. Default: the store's catalogue. */
   readonly catalogue?: string | undefined;
   readonly signal: AbortSignal;
+  /** Called when nothing speaks against the site's place any more, and before its first file is written. */
+  readonly beforeWrite?: (() => Promise<unknown>) | undefined;
   /** Announces a step, and returns a function to call after each of its `total` units. */
   startStep(step: 'read' | 'pdf' | 'pages' | 'search', total: number): () => void;
   /** Announces a step that has no units to count. `total` is the number of documents that it works on. */

@@ -8,7 +8,7 @@ import { nothingChecked } from '#catalogue/protection/boundary.ts';
 import { CatalogueNotReady } from '#operations/archive/catalogue-status.ts';
 import { NotFound } from '#operations/tasks/not-found.ts';
 import { internalInputs, publicInputs } from '#operations/updates/inputs.ts';
-import { readPlaces, rememberPlace } from '#operations/updates/places.ts';
+import { readPlaces } from '#operations/updates/places.ts';
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import { programPath } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
@@ -84,15 +84,22 @@ export class Builds {
     };
     const build: Build = { status, out, inputs, paths: new Set(), stop: () => child.close(gracePeriod) };
     const update = (fields: Partial<BuildStatus>): void => void Object.assign(status, fields);
-    const order = { request, checked, address: store.place, catalogue: catalogue.file(), jobs, out, temporary };
+    const { logo, ...options } = kind === 'site' ? request.settings : {};
+    // Only the operator's folder is remembered. No setting is a path.
+    const remembered = kind === 'site' && site && remember ? { kind, place: site, options, logo } : undefined;
+    const order = {
+      request,
+      checked,
+      address: store.place,
+      catalogue: catalogue.file(),
+      jobs,
+      out,
+      temporary,
+      remembered,
+    };
     child
       .call('build', order, { onEvent: (progress) => update({ progress }) })
-      .then(async ({ paths, ...report }) => {
-        // Only the operator's folder is remembered. No setting is a path.
-        if (request.kind === 'site' && site && remember) {
-          const { logo, ...options } = request.settings;
-          await rememberPlace(store, { kind: 'site', place: site, options, logo });
-        }
+      .then(({ paths, ...report }) => {
         build.paths = new Set(paths);
         update({ ...report, state: 'done', files: paths.length });
       })

@@ -1,9 +1,12 @@
 // Entry point of the process that runs one build or update for the server.
+
 import fs from 'node:fs';
 import path from 'node:path';
+import { writeDataset } from '#exports/dataset/dataset.ts';
 import { exportStore } from '#exports/export.ts';
 import { exportFormats } from '#exports/formats.ts';
 import { unknownAddress } from '#exports/oparl/addresses.ts';
+import { datasetNotes, filesBelow } from '#exports/output/earlier-export.ts';
 import { countDocuments } from '#exports/selection/documents.ts';
 import { everything } from '#exports/selection/filter.ts';
 import type { Run } from '#exports/site/documents/sources.ts';
@@ -12,12 +15,13 @@ import { publishSite } from '#exports/site/publish.ts';
 import { editedText } from '#exports/site/report.ts';
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import { openStore } from '#pipeline/store/objects/address.ts';
-import { MinutebookError } from '#pipeline/system/errors.ts';
 import { serve } from '#pipeline/system/processes/child.ts';
 import type { CallContext } from '#pipeline/system/processes/protocol.ts';
+import { lockOutput } from '../../updates/lock.ts';
+import { type NewPlace, rememberPlace } from '../../updates/places.ts';
 import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
 import type { SiteSettings } from './settings.ts';
-import { update } from './update.ts';
+import { update, updateOutputs } from './update.ts';
 
 interface Order {
   readonly request: BuildRequest;
@@ -29,6 +33,8 @@ interface Order {
   /** The server chooses both folders. No request can. */
   readonly out: string;
   readonly temporary: string;
+  /** Set if the site is built in the operator's folder. */
+  readonly remembered?: NewPlace | undefined;
 }
 
 /** `paths` are those of the result's files, with `/` between folders. */
@@ -62,7 +68,6 @@ async function buildExport(
   { out, catalogue }: Order,
 ): Promise<Report> {
   const format = exportFormats.find((each) => each.name === name);
-  if (format === undefined) throw new MinutebookError('bad_args', `Unknown format: ${name}.`);
   const selection = { filter: everything, onlyPublic: !all, onlyCleared: !all, since: null, passages };
   const problems: string[] = [];
   const onProblem = (message: string): void => void problems.push(message);
@@ -70,25 +75,10 @@ async function buildExport(
   const onDocument = startStep('read', await countDocuments(store, selection));
   // The download is the whole folder, and the export before it may have had another audience.
   fs.rmSync(out, { recursive: true, force: true, maxRetries: 5 });
-  const {
-    documents,
-    uncleared = 0,
-    unanswered = 0,
-  } = await exportStore({
-    store,
-    protect: async () => store,
-    catalogue,
-    format,
-    selection,
-    settings,
-    out,
-    signal,
-    onDocument,
-  });
-  const paths = fs
-    .readdirSync(out, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(out, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, '/'));
+  const order = { store, protect: async () => store, catalogue, selection, settings, out, signal, onDocument };
+  const summary = await (format ? exportStore({ ...order, format }) : writeDataset(order));
+  const { documents, uncleared = 0, unanswered = 0 } = summary;
+  const paths = filesBelow(out).filter((file) => file !== datasetNotes);
   const leftOut = [
     { reason: 'unanswered', count: unanswered },
     { reason: 'not-cleared', count: uncleared },
@@ -97,7 +87,7 @@ async function buildExport(
 }
 
 async function build(order: Order, { signal, emit }: CallContext<BuildStatus['progress']>): Promise<Report> {
-  const { request, address, jobs, out, temporary } = order;
+  const { request, address, jobs, out, temporary, remembered } = order;
   const startStep: Run['startStep'] = (step, total) => {
     let done = 0;
     const report = (): void => emit({ step, done: done++, total });
@@ -107,10 +97,12 @@ async function build(order: Order, { signal, emit }: CallContext<BuildStatus['pr
   // The cache of a temporary site goes when the site does.
   const catalogue = path.dirname(out) === temporary ? path.join(temporary, 'cache.sqlite') : undefined;
   const store = { ...(await openStore(address, { create: false })), checked: order.checked };
-  const run = { store, jobs, catalogue, signal, startStep };
-  return request.kind === 'site' ? buildSite(run, request.settings, order) : buildExport(run, request, order);
+  await using _lock = remembered && (await lockOutput(store, remembered, signal));
+  const beforeWrite = remembered && (() => rememberPlace(store, remembered));
+  const run = { store, jobs, catalogue, signal, startStep, beforeWrite };
+  return await (request.kind === 'site' ? buildSite(run, request.settings, order) : buildExport(run, request, order));
 }
 
-export type PublisherMethods = { build: typeof build; update: typeof update };
+export type PublisherMethods = { build: typeof build; update: typeof update; updateOutputs: typeof updateOutputs };
 
-serve({ build, update }, { gracePeriod });
+serve({ build, update, updateOutputs }, { gracePeriod });

@@ -1,12 +1,12 @@
 // The request and the status of a build: a website or an export that the server writes.
 import * as z from 'zod';
-import { exportFormats } from '#exports/formats.ts';
+import { allFormats, exportFormats } from '#exports/formats.ts';
 import { siteUrl } from '#operations/tasks/output/options.ts';
 import { siteSettings } from './settings.ts';
 
 const exportRequest = z.strictObject({
   kind: z.literal('export'),
-  format: z.enum(exportFormats.map(({ name }) => name)),
+  format: z.enum(allFormats.map(({ name }) => name)),
   all: z.boolean().optional().describe('everything, closed business included; default: what is cleared and public'),
   passages: z.boolean().optional().describe('passages instead of items; for the search feeds and `ndjson`'),
   siteUrl: siteUrl.describe('for search feeds and passages: the address of the website that each hit links to'),
@@ -27,7 +27,7 @@ export const buildRequest = z.discriminatedUnion('kind', [
     )
     .refine(
       ({ format, passages, siteUrl: url }) =>
-        !url || passages || exportFormats.some(({ name, publicByDefault }) => name === format && publicByDefault),
+        !url || passages || exportFormats.some(({ name, isSearchFeed }) => name === format && isSearchFeed),
       { path: ['siteUrl'], error: 'needs a search feed or passages' },
     ),
 ]);

@@ -1,23 +1,23 @@
-// Runs one update in the process that the server has started for it.
+// Runs updates in the process that the server has started for them.
 
-import { openArchive } from '#operations/archive/archive.ts';
+import { type Archive, openArchive } from '#operations/archive/archive.ts';
 import type { InputOf } from '#operations/tasks/registry.ts';
 import type { CallContext } from '#pipeline/system/processes/protocol.ts';
 import type { PlaceResult, UpdateStatus } from '#schemas/updates.ts';
 
-interface Order {
+interface Order<Input> {
   readonly address: string;
   /** The server's full catalogue. */
   readonly catalogue: string;
   readonly jobs: number;
-  readonly input: InputOf<'update'>;
+  readonly input: Input;
 }
 
 /** `read` is the id of a file that has just got its record. */
 type Event = NonNullable<UpdateStatus['progress']> & { readonly read?: string | null };
 
 export async function update(
-  { address, input, ...options }: Order,
+  { address, input, ...options }: Order<InputOf<'update'>>,
   { signal, emit }: CallContext<Event>,
 ): Promise<PlaceResult[]> {
   await using archive = await openArchive({ ...options, store: address, update: 'once' });
@@ -34,4 +34,15 @@ export async function update(
       report({ done: progress.done + 1 }, status === 'read' || status === 'partly-read' ? id : null),
   });
   return [...sources, ...outputs];
+}
+
+/** It stays open from one batch to the next, so that nothing is read twice. */
+let lasting: Archive | undefined;
+
+export async function updateOutputs(
+  { address, input, ...options }: Order<InputOf<'updateOutputs'>>,
+  { signal }: CallContext<never>,
+): Promise<PlaceResult[]> {
+  lasting ??= await openArchive({ ...options, store: address });
+  return (await lasting.run('updateOutputs', input, { signal })).outputs;
 }

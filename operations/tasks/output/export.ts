@@ -1,18 +1,22 @@
-// Writes the current records into a folder or a workbook, in one of the export formats.
+// Writes the current records into a folder, a workbook or a bucket, in one of the export formats.
+
 import * as z from 'zod';
 import { parseFilter } from '#catalogue/filter.ts';
 import { parseBagField } from '#exports/bagit/bag-info.ts';
 import { offsetFormat } from '#exports/date-time.ts';
 import { checkSelection, type ExportSummary, exportStore } from '#exports/export.ts';
-import { exportFormats } from '#exports/formats.ts';
+import { allFormats, exportFormats } from '#exports/formats.ts';
 import { exportWorkbookFile, isWorkbookFile } from '#exports/office/workbook-file.ts';
 import { unknownAddress } from '#exports/oparl/addresses.ts';
 import { countDocuments, type Selection } from '#exports/selection/documents.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';
-import { meetingFilter, siteUrl, staleFeed } from './options.ts';
+import { exportDataset } from './dataset.ts';
+import { meetingFilter, rememberOption, siteUrl, staleFeed } from './options.ts';
+import { outputPlace } from './places.ts';
 
 const flag = z.boolean().default(false);
 
@@ -48,6 +52,7 @@ const input = meetingFilter.extend({
   public: flag,
   cleared: flag,
   all: flag,
+  remember: rememberOption,
 });
 type Input = z.output<typeof input>;
 
@@ -57,34 +62,52 @@ interface Exported extends ExportSummary {
   readonly warnings: readonly Warning<'advice' | 'problem' | 'stale_feed'>[];
 }
 
+interface Hooks extends ProgressHooks {
+  /** An update repeats it, and has chosen how the store is looked at. */
+  readonly isRepeated?: boolean;
+  /** A dataset is not asked what it holds. */
+  readonly trustsNotes?: boolean;
+}
+
 export const exportRecords = defineTask({
   input,
-  async run(
-    { store, protectAll: protect, catalogue, warn },
-    options,
-    { signal, startProgress }: Call<ProgressHooks>,
-  ): Promise<Exported> {
-    const format = exportFormats.find(({ name }) => name === options.to);
-    if (format === undefined) {
-      const names = exportFormats.map(({ name }) => name).join(', ');
+  async run({ store, protectAll: protect, catalogue, warn }, options, call: Call<Hooks>): Promise<Exported> {
+    const { signal, startProgress, trustsNotes } = call;
+    const traits = allFormats.find(({ name }) => name === options.to);
+    if (traits === undefined) {
+      const names = allFormats.map(({ name }) => name).join(', ');
       throw new MinutebookError('bad_args', `Unknown format: ${options.to}. Use one of ${names}.`);
     }
-    const selection = selectionFrom(options, format.publicByDefault);
-    checkSelection(format, selection);
+    const isBucket = isS3Address(options.out);
+    if (isBucket && traits.refuses?.public && !options.all)
+      throw new MinutebookError(
+        'bad_args',
+        'A deposit package holds closed and masked text. To send it to a bucket, add --all.',
+      );
+    const selection = selectionFrom(options, traits.publicByDefault || isBucket);
+    checkSelection(traits, selection);
     const bagInfo = options.bagInfo?.map(parseBagField);
-    if (bagInfo && format.name !== 'bagit') throw new MinutebookError('bad_args', '--bag-info needs --to bagit.');
-    if (options.locale && format.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
-    if (options.siteUrl && !format.publicByDefault && !options.passages)
+    if (bagInfo && traits.name !== 'bagit') throw new MinutebookError('bad_args', '--bag-info needs --to bagit.');
+    if (options.locale && traits.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
+    if (options.siteUrl && !traits.isSearchFeed && !options.passages)
       throw new MinutebookError('bad_args', '--site-url needs a search feed or --passages.');
+    const out = await outputPlace(store, options.out);
+    const common = { store, protect, catalogue: catalogue.customFile(), selection, out, signal };
+    const format = exportFormats.find(({ name }) => name === options.to);
+    if (format === undefined) {
+      if (options.allVersions)
+        throw new MinutebookError('bad_args', 'A dataset has each meeting once. Leave out --all-versions.');
+      if (!call.isRepeated && isS3Address(store.place)) catalogue.followLogs?.();
+      const { to, body, organization, from, until, language, all, cleared, remember } = options;
+      const kept = { to, body, organization, from, until, language, ...(all && { all }), ...(cleared && { cleared }) };
+      const summary = await exportDataset({ ...common, trustsNotes }, remember ? kept : undefined);
+      return { ...summary, isFile: false, warnings: [] };
+    }
     const warnings: Exported['warnings'][number][] = warn(adviceOn(options));
     const progress = startProgress?.(await countDocuments(store, selection));
     const order = {
-      store,
-      protect,
-      catalogue: catalogue.customFile(),
+      ...common,
       format,
-      selection,
-      out: options.out,
       settings: {
         baseUrl: options.baseUrl,
         siteUrl: options.siteUrl,
@@ -95,13 +118,14 @@ export const exportRecords = defineTask({
         bagInfo,
         onProblem: (message: string): void => void warnings.push({ code: 'problem', message }),
       },
-      signal,
       onDocument: (): void => progress?.add(),
       onStaleFeed: (): void => void warnings.push(staleFeed),
     };
     try {
       const isFile = await isWorkbookFile(order);
-      return { ...(await (isFile ? exportWorkbookFile(order) : exportStore(order))), isFile, warnings };
+      if (!isBucket) return { ...(await (isFile ? exportWorkbookFile(order) : exportStore(order))), isFile, warnings };
+      const { exportToBucket } = await import('#exports/output/bucket-export.ts');
+      return { ...(await exportToBucket(order, isFile)), isFile, warnings };
     } finally {
       progress?.end();
     }
@@ -125,8 +149,7 @@ function adviceOn({ to, timeZone, since }: Input): Warning<'advice'>[] {
     ['oparl', 'popolo'].includes(to) &&
       !timeZone &&
       'Printed times are exported as local times. A strict validator needs their offset: add --time-zone, such as Europe/Copenhagen.',
-    ['csv', 'parquet'].includes(to) &&
-      since !== undefined &&
-      'New minutes can change earlier rows, such as which amount is counted. Take totals from a complete export.',
+    /^\w+-\d+$/.test(since ?? '') &&
+      'This cursor is from the change feed or an earlier release, and cannot tell of merges or renames. Export everything once.',
   ].flatMap((message) => (message ? { code: 'advice' as const, message } : []));
 }

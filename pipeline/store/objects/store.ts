@@ -39,7 +39,7 @@ export interface Store {
   replace(key: string, bytes: Uint8Array): Promise<void>;
   /** The whole object in memory. */
   get(key: string): Promise<Uint8Array | null>;
-  /** The object in pieces, for large ones. A range is not verified against the checksum; run logs have no ranges. */
+  /** The object in pieces, for large ones. A range is not verified against the checksum. */
   open(key: string, range?: ByteRange): Promise<AsyncIterable<Uint8Array> | null>;
   stat(key: string): Promise<StoredObject | null>;
   /** All objects whose key begins with `prefix`, in the order of their keys (by UTF-16 code unit). */

@@ -199,6 +199,29 @@ export async function* eventsAt(store: Store, key: string, wanted?: RegExp): Asy
   }
 }
 
+/** By key, the bytes of each run log. */
+export const logSizes = async (store: Store): Promise<Map<string, number>> =>
+  new Map(await Array.fromAsync(store.list('runs/'), ({ key, size }) => [key, size] as const));
+
+/** The events behind the bytes that `read` gives for each log. It moves those on, to the end of the last whole line. */
+export async function eventsAfter(store: Store, read: Map<string, number>): Promise<RunEvent[]> {
+  const events: RunEvent[][] = [];
+  for (const [key, size] of await logSizes(store)) {
+    const start = read.get(key) ?? 0;
+    if (size <= start) continue;
+    const bytes = Buffer.concat(await Array.fromAsync((await store.open(key, { start, end: size - 1 })) ?? []));
+    const length = bytes.lastIndexOf('\n') + 1;
+    events.push(
+      bytes
+        .toString('utf8', 0, length)
+        .split('\n')
+        .flatMap((line) => eventOf(line) ?? []),
+    );
+    read.set(key, start + length);
+  }
+  return events.flat();
+}
+
 function eventOf(line: string): RunEvent | null {
   if (!(line.startsWith('{') && line.endsWith('}'))) return null;
   try {

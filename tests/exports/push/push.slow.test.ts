@@ -31,7 +31,7 @@ async function setUp(...records: ReturnType<typeof recordOf>[]) {
   const index: SearchIndex = {
     name: 'test',
     open: async () => ({ identity: 'one', state: engine.state }),
-    isEmpty: async () => engine.titles.size === 0,
+    count: async () => engine.titles.size,
     configure: async () => write(),
     drop: async () => engine.titles.clear(),
     encode: (document) => JSON.stringify(document),

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import type { PushSummary } from '#exports/push/push.ts';
-import { problemsOfIndex } from '#operations/updates/output-problems.ts';
+import { problemsOfData } from '#operations/updates/output-problems.ts';
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import { clerkIn, meetings } from './clerk.ts';
 
@@ -26,7 +26,7 @@ it('fails while the website lacks a file without an answer, or a stored output i
 
 it('counts an index as behind also for documents that this push has not sent', () => {
   const codesWith = (document: object, summary = {}) =>
-    problemsOfIndex(summary as PushSummary, { one: document } as unknown as Checked).map(
+    problemsOfData(summary as PushSummary, { one: document } as unknown as Checked).map(
       ({ code, isAlarm }) => isAlarm && code,
     );
   for (const document of [{ isStale: true }, { hold: 'outdated' }, { hold: 'damaged' }])

@@ -5,7 +5,14 @@ import { catalogueOption } from '#apps/cli/catalogue-access.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { addReadingOptions, configurationOf, type OcrOptions } from '#apps/cli/ocr-options.ts';
 import { noSplitOption, storeOption } from '#apps/cli/options.ts';
-import { addServerModelOptions, portFrom, serverModelOf, siteOption, untilStopped } from '#apps/cli/server-options.ts';
+import {
+  addServerModelOptions,
+  datasetOption,
+  portFrom,
+  serverModelOf,
+  siteOption,
+  untilStopped,
+} from '#apps/cli/server-options.ts';
 import { settingsOf } from '#apps/cli/settings.ts';
 import { notice, print, printJson } from '#apps/cli/terminal.ts';
 import { updateEveryOption } from '#apps/cli/update/every.ts';
@@ -17,6 +24,7 @@ interface ServeOptions extends OcrOptions, ModelOptions {
   readonly store: string;
   readonly catalogue?: string;
   readonly site?: string;
+  readonly dataset?: string;
   readonly updateEvery: number;
   readonly host: string;
   readonly port: number;
@@ -44,6 +52,7 @@ export function addServe(program: Command): void {
     .addOption(storeOption())
     .addOption(catalogueOption())
     .addOption(siteOption())
+    .addOption(datasetOption())
     .addOption(updateEveryOption())
     .addOption(noSplitOption());
   addReadingOptions(command)
@@ -71,6 +80,7 @@ export function addServe(program: Command): void {
     ['serve --new-key review,write --label "Anna Holm"', 'creates a key for a person who uses the review app'],
     ['serve --keys keys.txt', 'accepts and processes PDFs locally, in ./minutes-store'],
     ['serve --store s3://minutes --keys keys.txt', 'serves a cluster on http://127.0.0.1:8080'],
+    ['serve --keys keys.txt --dataset s3://dataset', 'keeps each public meeting as JSON in a bucket'],
     ['serve --store s3://minutes --keys keys.txt --take-from s3://scans', 'also imports PDFs added to a bucket'],
   ]);
 }
@@ -90,6 +100,7 @@ async function run(options: ServeOptions, command: Command): Promise<void> {
     redis: (await configuredServices()).redis,
     catalogue: options.catalogue,
     site: options.site,
+    dataset: options.dataset,
     updateEvery: options.updateEvery,
     jobs,
     configuration: configurationOf(options),

@@ -6,14 +6,14 @@ import { catalogueOption } from '#apps/cli/catalogue-access.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { laterInterruption } from '#apps/cli/interruption.ts';
 import { failIfLacking } from '#apps/cli/lacking.ts';
-import { storeOption } from '#apps/cli/options.ts';
+import { noRememberOption, storeOption } from '#apps/cli/options.ts';
 import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
 import { settingsOf } from '#apps/cli/settings.ts';
 import { counted, print, printJson } from '#apps/cli/terminal.ts';
 import { showTaskWarnings } from '#apps/cli/warnings.ts';
 import { offsetFormat } from '#exports/date-time.ts';
 import type { ExportSummary } from '#exports/export.ts';
-import { exportFormats } from '#exports/formats.ts';
+import { allFormats } from '#exports/formats.ts';
 import { unknownAddress } from '#exports/oparl/addresses.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
 import type { InputOf } from '#operations/tasks/registry.ts';
@@ -23,24 +23,32 @@ import { leftOutText, outdatedText, unclearedText } from './uncleared.ts';
 type ExportOptions = InputOf<'export'> & { readonly store: string; readonly catalogue?: string };
 
 export function addExport(program: Command): void {
-  const names = exportFormats.map(({ name }) => name);
+  const names = allFormats.map(({ name }) => name);
   const command = program
     .command('export')
-    .summary('export records as Excel, CSV, Parquet, search feeds, open standards, PDFs or a deposit package')
+    .summary(
+      'export records as a JSON dataset, Excel, CSV, Parquet, search feeds, open standards, PDFs or a deposit package',
+    )
     .description(
-      `Writes the current records of a store into a folder, in one of these formats:\n\n${exportFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nThe folder is written atomically and replaces an earlier export, but keeps the files that you added. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. Search feeds are public unless --all is given.`,
+      `Writes the current records of a store into a folder or a bucket, in one of these formats:\n\n${allFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nAn export replaces the earlier one, but keeps the files that you added. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. The dataset, search feeds, open standards and all that goes to a bucket are public unless --all is given.`,
     )
     .addOption(storeOption())
     .addOption(catalogueOption())
     .addOption(new Option('--to <format>', 'export format').choices(names).makeOptionMandatory())
-    .requiredOption('--out <dir>', 'output folder: new, empty or an earlier export; for a workbook also NAME.xlsx')
+    .requiredOption(
+      '--out <dir>',
+      'a folder that is new, empty or an earlier export, or s3://bucket/prefix; for a workbook also NAME.xlsx',
+    )
     .option('--body <name>', 'only bodies whose name contains these words or this text')
     .option('--organization <name>', 'only this municipality, company or association')
     .option('--from <date>', 'only meetings in or after this year, month or day: 2024, 2024-01 or 2024-01-31')
     .option('--until <date>', 'only meetings in or before this year, month or day')
     .option('--language <code>', 'only minutes in this language (da, en …)')
     .option('--since <cursor>', 'only changes since an earlier export; the cursor is in its export.json')
-    .option('--all-versions', 'also superseded drafts and copies, in tables and search feeds that are not public')
+    .option(
+      '--all-versions',
+      'also superseded drafts and copies, in tables, ndjson and search feeds that are not public',
+    )
     .option('--passages', 'short passages of all the text instead of items; for search feeds and ndjson')
     .option('--site-url <url>', 'address of the website; each hit of a search feed then links to its item and page')
     .option('--no-site-pdf', 'the website was published with --no-pdf, so hits link to no page')
@@ -61,14 +69,19 @@ export function addExport(program: Command): void {
       new Option('--cleared', 'like --public, and only documents that are approved for publication').conflicts('all'),
     )
     .option('--all', 'include closed items, closed attachments and unmasked text')
+    .addOption(noRememberOption())
     .action(exportRecords);
   addExamples(command, [
+    [
+      'export --to json --out s3://dataset',
+      'writes each public meeting as JSON, and remembers the bucket for `update`',
+    ],
     ['export --to xlsx --out minutes.xlsx', 'writes an Excel workbook'],
     ['export --to parquet --out tables/', 'writes the tables of ./minutes-store for DuckDB or pandas'],
     ['export --to opensearch --out feed/ --language da', 'writes bulk requests with the public part of Danish minutes'],
-    ['export --to opensearch --out feed/ --since 5a1d9c02-118', 'writes the index updates since that cursor'],
+    ['export --to opensearch --out feed/ --since CURSOR', 'writes the index updates since an earlier export'],
     ['export --to ndjson --out feed/ --passages --public', 'writes passages for an embedding model'],
-    ['export --to akoma-ntoso --out xml/ --body council --from 2020-01-01 --public', 'writes XML for an archive'],
+    ['export --to akoma-ntoso --out xml/ --body council --from 2020-01-01', 'writes XML for an archive'],
     ['export --to bagit --out bag/ --bag-info "Source-Organization=City Archive"', 'writes a deposit package'],
   ]);
 }
@@ -98,7 +111,7 @@ async function exportRecords({ store, catalogue, ...options }: ExportOptions, co
   try {
     const { isFile, warnings, ...summary } = await runTask(command, 'export', options, { signal, startProgress });
     showTaskWarnings(warnings, settings);
-    const isIncremental = !exportFormats.find(({ name }) => name === options.to)?.refuses?.since;
+    const isIncremental = !allFormats.find(({ name }) => name === options.to)?.refuses?.since;
     if (summary.skipped) process.exitCode = errorTable.partial.exitCode;
     if (settings.json) printJson(summary);
     else if (!settings.quiet) print(summaryText(summary, options.out, isIncremental, isFile));
@@ -113,9 +126,12 @@ async function exportRecords({ store, catalogue, ...options }: ExportOptions, co
 function summaryText(summary: ExportSummary, out: string, isIncremental: boolean, isFile: boolean): string {
   const { documents, items, removed, passed, withheld, cursor, files, rejectedFiles, unchanged, skipped } = summary;
   const { included, omitted } = summary.filesWithoutRecord ?? {};
+  const [{ dataset }, view] = [summary, summary.public ? 'public part' : 'everything'];
   const content = summary.passages === undefined ? counted(items, 'item') : counted(summary.passages, 'passage');
   return [
-    `${counted(documents, 'document')} with ${content} written to ${out} (${summary.public ? 'public part' : 'everything'}).`,
+    dataset
+      ? `${out} has ${counted(dataset.meetings, 'meeting')} and ${counted(dataset.papers, 'paper')} (${view}): ${counted(dataset.written, 'file')} written, ${dataset.deleted} deleted.`
+      : `${counted(documents, 'document')} with ${content} written to ${out} (${view}).`,
     files === undefined ? '' : `The bag has ${counted(files, 'original file')}.`,
     included ? `${counted(included, 'file')} failed or not yet processed, included without a record.` : '',
     omitted ? `${counted(omitted, 'file')} failed or not yet processed, left out because of the filter.` : '',

@@ -18,6 +18,7 @@ import { settingsOf } from '#apps/cli/settings.ts';
 import { printJson } from '#apps/cli/terminal.ts';
 import { withWildcards } from '#apps/cli/wildcards.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
+import { localPath } from '../../options.ts';
 
 interface ExtractOptions extends FileOptions {
   readonly out?: string;
@@ -41,7 +42,7 @@ export function addExtract(program: Command): void {
       'PDFs, scans (TIFF, JPEG, JPEG 2000, PNG), text files, ZIP files or folders (searched recursively)',
       withWildcards,
     )
-    .option('--out <dir>', 'output folder')
+    .option('--out <dir>', 'output folder', localPath)
     .option('--text', 'also write the canonical text that evidence offsets refer to (needs --out)')
     .option(
       '--explain',

@@ -1,4 +1,5 @@
 // `minutebook learn`: learns a profile from labelled minutes.
+
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { type Command, Option } from 'commander';
@@ -27,6 +28,7 @@ import { checkProfile, readProfile } from '#pipeline/stages/profiles/file.ts';
 import { checkModelFiles } from '#pipeline/stages/tagger/model-files.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Profile, profileLimits, profileVersion } from '#schemas/learning/profile.ts';
+import { localPath } from '../../options.ts';
 
 interface LearnOptions extends OcrOptions {
   readonly gold: string;
@@ -66,7 +68,7 @@ export function addLearn(program: Command): void {
       ).conflicts([...fileOptions, 'document']),
     )
     .option('--gold <dir>', 'folder with NAME.pdf beside NAME.gold.json (searched recursively)')
-    .option('--out <file>', 'the profile to write; a file that it replaces is kept as FILE.bak')
+    .option('--out <file>', 'the profile to write; a file that it replaces is kept as FILE.bak', localPath)
     .option('--only <text>', 'only gold files whose path contains this text')
     .option('--name <name>', 'name of the profile (default: the labelled organisation and body)')
     .option('--from <file>', 'keep the name and the edited lists of this profile')

@@ -5,7 +5,7 @@
 //
 // A line is safe when `append` resolves, and what a killed process leaves behind is always whole.
 import { blankLines } from '../redaction.ts';
-import type { StoredObject } from '../store.ts';
+import type { ByteRange, StoredObject } from '../store.ts';
 import { s3Limits } from './limits.ts';
 import type { S3Objects } from './objects.ts';
 
@@ -14,7 +14,7 @@ export interface S3Logs {
   redact(key: string, text: string): Promise<void>;
   /** All lines, or null if there is no such log. */
   get(key: string): Promise<Uint8Array | null>;
-  open(key: string): Promise<AsyncIterable<Uint8Array> | null>;
+  open(key: string, range?: ByteRange): Promise<AsyncIterable<Uint8Array> | null>;
   stat(key: string): Promise<StoredObject | null>;
   list(prefix: string): AsyncIterable<StoredObject>;
   delete(key: string): Promise<void>;
@@ -73,9 +73,9 @@ export function openLogs(objects: S3Objects): S3Logs {
       const found = await Array.fromAsync(pieces(key), (piece) => objects.get(piece.key));
       return found.length === 0 ? objects.get(key) : Buffer.concat(found.flatMap((bytes) => bytes ?? []));
     },
-    async open(key) {
+    async open(key, range) {
       const found = await Array.fromAsync(pieces(key));
-      return found.length === 0 ? objects.open(key) : concatenated(objects, found);
+      return found.length === 0 ? objects.open(key, range) : concatenated(objects, found, range);
     },
     async stat(key) {
       const [log] = await Array.fromAsync(joined(pieces(key)));
@@ -89,8 +89,18 @@ export function openLogs(objects: S3Objects): S3Logs {
   };
 }
 
-async function* concatenated(objects: S3Objects, pieces: readonly StoredObject[]): AsyncIterable<Uint8Array> {
-  for (const { key } of pieces) yield (await objects.get(key)) ?? new Uint8Array();
+async function* concatenated(
+  objects: S3Objects,
+  pieces: readonly StoredObject[],
+  range?: ByteRange,
+): AsyncIterable<Uint8Array> {
+  const { start = 0, end = Number.POSITIVE_INFINITY } = range ?? {};
+  let offset = 0;
+  for (const { key, size } of pieces) {
+    if (offset + size > start && offset <= end)
+      yield ((await objects.get(key)) ?? new Uint8Array()).subarray(Math.max(0, start - offset), end + 1 - offset);
+    offset += size;
+  }
 }
 
 /** Pieces of a log follow each other in a listing; they are told as the one object they are. */

@@ -1,0 +1,184 @@
+// Writes or updates the dataset: each meeting as JSON, the tables, and the changes. See docs/exports.md#the-dataset.
+import type { DatabaseSync } from 'node:sqlite';
+import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { agreesWithCheck } from '#catalogue/inventory.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import { earlierVersions } from '#catalogue/versions/lists.ts';
+import { arrivalOf } from '#catalogue/versions/tables.ts';
+import { publicDocumentOf } from '#pipeline/public/document.ts';
+import type { Checked, CheckedDocument, ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { lackingIn } from '#pipeline/public/unanswered.ts';
+import { readPublicView } from '#pipeline/public/view.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { readText, readVersion } from '#pipeline/store/records/repository.ts';
+import { orCorruption, outputFault } from '#pipeline/system/system-errors.ts';
+import type { ExportOrder, ExportSummary } from '../export.ts';
+import type { Destination } from '../output/destination.ts';
+import { type OutputFile, type Progress, type SyncOrder, synchronise } from '../output/sync.ts';
+import { exportCatalogue } from '../selection/catalogue.ts';
+import { matchesInCatalogue } from '../selection/filter.ts';
+import { HiddenMeanwhile } from '../site/documents/later-edits.ts';
+import { digestOf } from '../site/version.ts';
+import { exportedTables, selectTables } from '../tabular/selected-tables.ts';
+import { entryFiles } from './entries.ts';
+import { openDatasetFolder } from './folder.ts';
+import { announce, dataPackage, packageName } from './package.ts';
+import { jsonSchemaOf } from './schema.ts';
+import { rowCount, tableFiles } from './tables.ts';
+
+export interface DatasetOrder
+  extends Omit<ExportOrder, 'format' | 'settings' | 'onDocument'>,
+    Pick<SyncOrder, 'beforeWrite' | 'trustsNotes'> {}
+
+const ownPath = /^(?:datapackage\.json|(?:schemas|meetings|papers|tables)\/\w[\w.-]{0,80})$/;
+
+/** With `create`, a missing bucket is made. */
+export async function openDestination(store: Store, out: string, create = false): Promise<Destination> {
+  if (!isS3Address(out)) return openDatasetFolder(store, out);
+  return (await import('../output/bucket.ts')).openBucket(store, out, { create });
+}
+
+/** Rejects with `HiddenMeanwhile` if the privacy check has become outdated. The next run completes an interrupted one. */
+export async function writeDataset(order: DatasetOrder): Promise<ExportSummary> {
+  try {
+    return await write(order);
+  } catch (error) {
+    order.signal.throwIfAborted();
+    throw outputFault(error, `Writing ${order.out}`);
+  }
+}
+
+async function write(order: DatasetOrder): Promise<ExportSummary> {
+  const { store, selection } = order;
+  const { filter, onlyPublic, onlyCleared = false } = selection;
+  const audience = { public: onlyPublic, onlyCleared };
+  const destination = await openDestination(store, order.out);
+  await destination.requireAudience(audience);
+  const publicStore = onlyPublic ? await order.protect() : undefined;
+  const file = await exportCatalogue({ ...order, publicStore, onlyCleared }).update();
+  const { matching, history } = await requireSnapshot(file, onlyPublic, (db) => ({
+    matching: matchesInCatalogue(db, filter),
+    history: publicStore?.checked ?? historyIn(db),
+  }));
+  const ids = [...matching.keys()].filter((id) => matching.get(id) && (onlyPublic || !history[id]?.successor));
+  using db = selectTables(file, ids, { publicStore });
+  // Another process may have written the public catalogue, after another check.
+  if (publicStore && !(await requireSnapshot(file, true, (own) => agreesWithCheck(own, publicStore.checked))))
+    throw new HiddenMeanwhile();
+
+  const earlier = await destination.readNotes();
+  const entries = entryFiles({
+    db,
+    earlier,
+    versionsOf: (own) => oldestFirst(own, history),
+    readText: (id, version) => textOf(store, publicStore, id, version),
+  });
+  const papers = entries.filter(({ name }) => name.startsWith('papers/')).length;
+  const rows = Object.fromEntries(exportedTables.map((table) => [table.name, rowCount(db, table)]));
+  const counts = { ...rows, meetings: entries.length - papers, papers };
+  let lastChange = earlier?.lastChange ?? 0;
+  async function describe(progress: Progress): Promise<Uint8Array> {
+    lastChange = await announce(destination, earlier, progress);
+    return dataPackage({ view: onlyCleared ? 'cleared' : onlyPublic ? 'public' : 'all', lastChange, counts }, progress);
+  }
+  const files = await synchronise({
+    ...order,
+    destination,
+    earlier,
+    files: [
+      ...schemaFiles(),
+      // The quotes depend on the view, even where the rows do not.
+      ...entries.map((entry) => ({ ...entry, key: `${entry.key} ${Number(onlyPublic)}` })),
+      ...exportedTables.flatMap((table) => tableFiles(db, table)),
+      { name: packageName, rank: 2, content: describe },
+    ],
+    describe: () => ({ holds: 'dataset', ...audience, lastChange }),
+    isOwn: (name) => ownPath.test(name),
+  });
+  return {
+    format: 'json',
+    public: onlyPublic,
+    filter,
+    since: null,
+    cursor: String(lastChange),
+    documents: rows.documents ?? 0,
+    items: rows.items ?? 0,
+    removed: 0,
+    passed: [...matching.values()].filter((isMatch) => !isMatch).length,
+    ...(publicStore && leftOut(db, publicStore.checked, onlyCleared ? matching : null)),
+    dataset: { meetings: counts.meetings, papers, ...files },
+  };
+}
+
+function schemaFiles(): OutputFile[] {
+  return (['meeting', 'paper', 'change'] as const).map((name) => {
+    const bytes = Buffer.from(`${JSON.stringify(jsonSchemaOf(name), null, 2)}\n`);
+    return { name: `schemas/${name}.schema.json`, key: digestOf(bytes), content: () => bytes };
+  });
+}
+
+type History = Readonly<Record<string, Pick<CheckedDocument, 'arrival' | 'formerIds' | 'successor'>>>;
+
+/** What the privacy check tells a public dataset. */
+function historyIn(db: DatabaseSync): History {
+  const versions = earlierVersions(db);
+  const former = Map.groupBy(versions, ({ successor }) => successor);
+  const successors = new Map(versions.map(({ id, successor }) => [id, successor]));
+  const rows = rowsOf<{ id: string; arrival: string }>(db, `SELECT id, ${arrivalOf('d')} AS arrival FROM documents d`);
+  return Object.fromEntries(
+    rows.map(({ id, arrival }) => [
+      id,
+      { arrival, successor: successors.get(id), formerIds: former.get(id)?.map((each) => each.id) },
+    ]),
+  );
+}
+
+function oldestFirst(ids: readonly string[], history: History): string[] {
+  const order = (id: string): string => `${history[id]?.arrival ?? ''} ${id}`;
+  const all = new Set(ids.flatMap((id) => [id, ...(history[id]?.formerIds ?? [])]));
+  return [...all].sort((one, other) => (order(one) < order(other) ? -1 : 1));
+}
+
+/** A damaged text costs only the exact quotes. */
+async function textOf(
+  store: Store,
+  publicStore: ProtectedStore | undefined,
+  id: string,
+  version: string,
+): Promise<string | null> {
+  const { record } = (await readVersion(store, id, version)) ?? {};
+  if (record === undefined) throw new HiddenMeanwhile();
+  if (!publicStore) {
+    const bytes = await orCorruption(readText(store, record, version));
+    return bytes instanceof Error ? null : Buffer.from(bytes).toString();
+  }
+  const view = await readPublicView(publicStore, record, version);
+  const shown = publicDocumentOf(record, view, view.fullText());
+  if (shown === null) throw new HiddenMeanwhile();
+  return shown.text;
+}
+
+/** `cleared` has the documents of a dataset that holds only those. Counts of 0 are omitted. */
+function leftOut(
+  db: DatabaseSync,
+  checked: Checked,
+  cleared: ReadonlyMap<string, unknown> | null,
+): Partial<ExportSummary> {
+  const count = (test: (document: CheckedDocument, id: string) => unknown): number =>
+    Object.entries(checked).filter(([id, document]) => document.version !== null && test(document, id)).length;
+  const counts = {
+    unanswered: lackingIn(checked).unanswered,
+    awaitingApproval: count(({ awaits, hold }) => awaits === 'approval' && !hold),
+    outdated: count(({ hold, isStale }) => (hold ? hold === 'outdated' : isStale)),
+    damaged: Object.values(checked).filter(({ hold }) => hold === 'damaged').length,
+    uncleared: count(
+      ({ answer, hold }, id) => answer && answer !== 'already-public' && !hold && cleared?.has(id) === false,
+    ),
+    leftOutItems: Number(db.prepare('SELECT total(withheld_items) AS n FROM documents').get()?.n),
+  };
+  return {
+    onlyCleared: cleared !== null,
+    ...Object.fromEntries(Object.entries(counts).filter(([, value]) => value > 0)),
+  };
+}

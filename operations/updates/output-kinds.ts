@@ -1,0 +1,101 @@
+// For each kind of output: how an update asks it what it holds, and how it writes it.
+import fs from 'node:fs';
+import path from 'node:path';
+import { hasSiteState, siteFiles } from '#exports/site/folder/site-folder.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
+import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
+import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
+import type { OutputKind, Place } from '#schemas/updates.ts';
+import type { TaskContext } from '../archive/context.ts';
+import { parseInput } from '../tasks/task.ts';
+import type { Attempt } from './results.ts';
+
+export interface Written extends Pick<Attempt, 'count' | 'problems'> {
+  /** False if the next update should try again, even though nothing has changed. */
+  readonly isComplete: boolean;
+  /** It was made again, and no file of it changed. */
+  readonly isSame?: boolean | undefined;
+}
+
+interface Writing {
+  readonly signal: AbortSignal;
+  /** Undefined for an output that has everything. */
+  readonly checked: Checked | undefined;
+  /** Neither the store nor the output is to be listed. */
+  readonly followsLogs: boolean;
+}
+
+interface Kind {
+  /** A value that differs if the output has lost something. */
+  ask(store: Store, output: Place, signal: AbortSignal): Promise<unknown>;
+  write(context: TaskContext, output: Place, writing: Writing): Promise<Written>;
+}
+
+const problems = () => import('./output-problems.ts');
+
+/** A folder may be on a drive that is not connected, or a preview that was thrown away. */
+export function requireFolder({ kind, place, last }: Place): void {
+  if (kind === 'index' || isS3Address(place) || hasSiteState(place)) return;
+  if (kind === 'site')
+    throw new MinutebookError('bad_args', 'The website is no longer there. Publish it again, or remove this output.');
+  // A server remembers its dataset before there is a folder.
+  if (last?.count)
+    throw new MinutebookError('bad_args', 'The dataset is no longer there. Export it again, or remove this output.');
+}
+
+async function listFiles(store: Store, { place }: Place): Promise<unknown> {
+  const { openDestination } = await import('#exports/dataset/dataset.ts');
+  return [...(await (await openDestination(store, place)).list())].sort();
+}
+
+const site: Kind = {
+  ask: async (store, output) =>
+    isS3Address(output.place)
+      ? listFiles(store, output)
+      : siteFiles(output.place).map(
+          (name) => fs.statSync(path.join(output.place, name), { throwIfNoEntry: false })?.size,
+        ),
+  async write(context, { place, options, logo }, { signal }) {
+    const { publish } = await import('../tasks/output/publish.ts');
+    await using temporary = logo ? await fs.promises.mkdtempDisposable(temporaryPrefix('minutebook-logo-')) : undefined;
+    const given = temporary && { logo: path.join(temporary.path, 'logo') };
+    if (given && logo) fs.writeFileSync(given.logo, logo, 'base64');
+    const input = parseInput(publish.input, { ...options, ...given, out: place, remember: false });
+    const report = await publish.run(context, input, { signal });
+    const isSame = report.files.written + report.files.deleted === 0;
+    const isComplete = report.withoutPdf.length === 0;
+    return { count: report.published, problems: (await problems()).problemsOfSite(report), isSame, isComplete };
+  },
+};
+
+const dataset: Kind = {
+  ask: listFiles,
+  async write(context, { place, options }, { signal, checked, followsLogs }) {
+    const { exportRecords } = await import('../tasks/output/export.ts');
+    const input = parseInput(exportRecords.input, { ...options, out: place, remember: false });
+    const summary = await exportRecords.run(context, input, { signal, isRepeated: true, trustsNotes: followsLogs });
+    const { meetings = 0, written = 0, deleted = 0 } = summary.dataset ?? {};
+    const found = (await problems()).problemsOfData(summary, checked);
+    return { count: meetings, problems: found, isSame: written + deleted === 0, isComplete: !summary.outdated };
+  },
+};
+
+const index: Kind = {
+  async ask(_, { options }, signal) {
+    const { askIndex, push } = await import('../tasks/output/push.ts');
+    return askIndex(parseInput(push.input, options), signal);
+  },
+  async write(context, { options }, { signal, checked }) {
+    const { push } = await import('../tasks/output/push.ts');
+    const summary = await push.run(context, parseInput(push.input, { ...options, remember: false }), {
+      signal,
+      isRepeated: true,
+    });
+    const found = (await problems()).problemsOfData(summary, checked);
+    return { count: summary.documents, problems: found, isComplete: !summary.outdated };
+  },
+};
+
+export const outputKinds: Readonly<Record<OutputKind, Kind>> = { dataset, index, site };

@@ -1,0 +1,132 @@
+// The dataset in a folder, and the safe defaults of the other exports, through the command line and the library.
+import fs from 'node:fs';
+import { expect, it } from 'vitest';
+import { openArchive } from '../../../index.ts';
+import { clerkIn, meetings } from '../../operations/updates/clerk.ts';
+import { countsIn, entriesIn, follower, inFolder, jsonIn, meetingsIn, textIn } from './reader.ts';
+
+async function town() {
+  const clerk = clerkIn();
+  const draft = await clerk.save('in/draft.pdf', { kind: 'Draft minutes' });
+  const january = await clerk.save('in/january.pdf', meetings.january);
+  const take = () => clerk.must('import', 'in', '--already-public', '--ocr', 'never');
+  await take();
+  const exported = async (...args: string[]) => JSON.parse(await clerk.must('export', '--json', '--to', ...args));
+  return { ...clerk, draft, january, take, exported, data: clerk.at('data') };
+}
+
+it('has each meeting once under a lasting id, and follows a revision, a mask and a removal', async () => {
+  const { save, take, must, update, exported, data, draft, january } = await town();
+  const catchUp = follower(inFolder(data));
+  expect(await exported('json', '--out', 'data')).toMatchObject({ public: true, dataset: { meetings: 2 } });
+  expect(await countsIn(data)).toEqual({ meetings: 2, decisions: 4 });
+  expect(await exported('json', '--out', 'data')).toMatchObject({ cursor: '1', dataset: { written: 0, deleted: 0 } });
+
+  const signed = await save('in/signed.pdf', { sum: 1450 });
+  await save('in/agenda.pdf', { ...meetings.february, kind: 'Agenda' });
+  const untouched = entriesIn(data).get(`meetings/${january}.json`);
+  await take();
+  expect(await update()).toMatchObject({ code: 0, outputs: [{ kind: 'dataset', state: 'updated' }] });
+  expect(entriesIn(data).get(`meetings/${january}.json`)).toBe(untouched);
+  const meeting = jsonIn(data, `meetings/${draft}.json`);
+  expect(meeting).toMatchObject({
+    id: draft,
+    date: '2024-12-10',
+    organization: expect.stringContaining('Wrenbury Heath'),
+    body: jsonIn(data, `meetings/${january}.json`).body,
+    documents: [{ id: signed }],
+  });
+  expect(meeting.attendance[0].person).toEqual({ id: expect.stringContaining('maud-ferris'), name: 'Maud Ferris' });
+  expect(meeting.items[1].decisions).toMatchObject([
+    {
+      kind: 'business',
+      outcome: 'adopted',
+      amounts: [{ value: 1450, counted: true, evidence: [{ page: 1, quote: '£1,450' }] }],
+      evidence: [{ page: 1, quote: 'RESOLVED that £1,450 be paid to Ashby Roofing for the work.' }],
+    },
+  ]);
+  await countsIn(data);
+
+  expect(await textIn(data)).toContain('Hester Quill');
+  await must('masks', 'add', 'Hester Quill');
+  await must('remove', january, '--yes');
+  fs.rmSync(`${data}/../in/january.pdf`);
+  await update();
+  expect(await textIn(data)).not.toMatch(/Hester|Quill|Ivo Marsh/);
+  expect(meetingsIn(data).map(({ id }) => id)).not.toContain(january);
+  expect(await catchUp()).toEqual(entriesIn(data));
+
+  fs.rmSync(`${data}/meetings`, { recursive: true });
+  expect(await update()).toMatchObject({ code: 0, outputs: [{ state: 'updated' }] });
+  await countsIn(data);
+  expect(await update()).toMatchObject({ code: 0, outputs: [{ state: 'unchanged' }] });
+});
+
+it('holds everything only with --all, and never where a public output is', async () => {
+  const { must, run, exported, at, save, take, data, root } = await town();
+  await save('in/signed.pdf', { sum: 1450 });
+  await take();
+  await must('masks', 'add', 'Hester Quill');
+  await using archive = await openArchive(at('minutes-store')).then((own) => ({
+    ...own,
+    [Symbol.asyncDispose]: own.close,
+  }));
+  await archive.export(at('all'), { to: 'json', all: true, remember: false });
+  expect(await countsIn(at('all'))).toEqual({ meetings: 2, decisions: 4 });
+  expect(await textIn(at('all'))).toContain('Hester Quill');
+  await exported('json', '--out', 'all', '--no-remember');
+  expect(await textIn(at('all'))).not.toContain('Quill');
+  expect(await exported('json', '--out', 'data', '--from', '2025')).toMatchObject({
+    passed: 1,
+    dataset: { meetings: 1 },
+  });
+  expect(await countsIn(data)).toEqual({ meetings: 1, decisions: 2 });
+
+  const refused = {
+    'export --to json --all --out data': 'holds a public dataset',
+    'export --to csv --out data/csv': 'holds a public dataset',
+    'export --to json --out in': 'not a dataset',
+    'export --to json --out minutes-store/data': 'must not contain each other',
+    'export --to json --out new --since 0': 'Leave out --since',
+    'export --to csv --out gs://bucket/tables': 's3://bucket/prefix',
+    'export --to bagit --out s3://bucket/bag': '--all',
+    'extract in/draft.pdf --out s3://bucket/records': 'local path',
+    'learn --gold in --out s3://bucket/profile.json': 'local path',
+  };
+  for (const [command, words] of Object.entries(refused))
+    expect(await run(...command.split(' ')), command).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining(words),
+    });
+  expect(fs.readdirSync(root).sort()).toEqual(['all', 'data', 'in', 'minutes-store']);
+
+  for (const format of ['oparl', 'popolo', 'akoma-ntoso'])
+    expect(await exported(format, '--out', format)).toMatchObject({ public: true, documents: 2 });
+  expect(await exported('ndjson', '--out', 'lines')).toMatchObject({ public: false, documents: 2, superseded: 1 });
+  expect(await exported('ndjson', '--out', 'lines', '--all-versions')).toMatchObject({ documents: 3 });
+});
+
+it.each(['meilisearch', 'csv', 'ndjson'])('--since of %s has a rename, a new version and a mask', async (format) => {
+  const { must, exported, save, take, column, at, draft } = await town();
+  let { cursor } = await exported(format, '--public', '--out', 'feed');
+  async function next() {
+    const summary = await exported(format, '--public', '--out', 'feed', '--since', cursor);
+    cursor = summary.cursor;
+    return {
+      ...summary,
+      text: fs
+        .readdirSync(at('feed'))
+        .map((name) => fs.readFileSync(at('feed', name)))
+        .join(),
+    };
+  }
+  const [body = ''] = await column('SELECT id FROM bodies');
+  await must('bodies', 'rename', body, 'Heath Assembly');
+  expect(await next()).toMatchObject({ documents: 2 });
+  expect(await next()).toMatchObject({ documents: 0, removed: 0 });
+  await save('in/signed.pdf', { sum: 1450 });
+  await take();
+  expect(await next()).toMatchObject({ removed: 1, text: expect.stringContaining(draft) });
+  await must('masks', 'add', 'Heath Assembly');
+  expect(await next()).toMatchObject({ documents: 2, text: expect.not.stringContaining('Heath Assembly') });
+});
