@@ -8,6 +8,8 @@
 #              (optional: scans are read much better with them. Or set OCR_MODELS in .env to a folder that has them, such as ./ocr-models)
 #   5. Start:   docker compose up -d                  more workers: WORKERS=8 docker compose up -d
 #   6. Use:     curl -H "Authorization: Bearer <key>" -F files=@minutes.pdf http://127.0.0.1:8080/v1/documents
+#   7. Read:    s3://dataset has each public meeting as JSON. A container on the network minutebook_inside finds it at
+#              http://s3:7070. Uploads need an answer to be public: see MINUTEBOOK_PUBLICATION below.
 #
 # Only the server is exposed, and only on localhost. Add a TLS proxy for remote clients.
 name: minutebook
@@ -82,7 +84,7 @@ services:
 
   api:
     <<: *minutebook
-    command: [serve, --store, "s3://minutes", --host, 0.0.0.0, --port, "8080"]
+    command: [serve, --store, "s3://minutes", --dataset, "s3://dataset", --host, 0.0.0.0, --port, "8080"]
     environment:
       <<: *services
       MINUTEBOOK_API_KEYS_FILE: /run/secrets/api_keys

@@ -162,6 +162,7 @@ const tasks = {
     () => import('./updates/places.ts'),
     ['listPlaces', 'removePlace', 'resumePlaces', 'keepPublic', 'dismissProblems'],
   ),
+  ...tasksOf(() => import('./updates/outputs.ts'), ['updateOutputs']),
   ...tasksOf(() => import('./updates/source-meetings.ts'), ['sourceMeetings']),
   ...tasksOf(() => import('./updates/update.ts'), ['update']),
   ...tasksOf(() => import('./upgrade.ts'), ['upgrade', 'upgradeChecks']),

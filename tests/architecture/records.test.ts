@@ -32,6 +32,7 @@ describe('outside pipeline/store/records', () => {
       'exports/bagit/payload.ts',
       'exports/changes/journal.ts',
       'exports/push/sent-placements.ts',
+      'exports/selection/digests.ts',
       'exports/site/addresses/history.ts',
       'learning/store/trials.ts',
       'operations/remove/plan.ts',

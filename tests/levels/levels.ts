@@ -144,8 +144,8 @@ export const lanes: Readonly<Record<string, Level>> = {
     ],
   },
   exports: {
-    needs: ['chromium', 'meilisearch', 'minio', 'opensearch', 'poppler', 'tesseract', 'validators', 'verapdf'],
-    tests: ['operations/updates/*', 'exports/push/*', 'exports/**'],
+    needs: ['chromium', 'meilisearch', 'minio', 'opensearch', 'poppler', 'redis', 'tesseract', 'validators', 'verapdf'],
+    tests: ['operations/updates/*', 'exports/dataset/*', 'exports/push/*', 'exports/**'],
     sources: [
       '{apps/cli/commands/export,catalogue,exports,operations/tasks/output,operations/tasks/updates,operations/updates,pipeline/public,schemas}/**',
     ],

@@ -146,6 +146,7 @@ const notReading: readonly TaskName[] = [
   ...(['followSearch', 'publishSearch', 'unfollowSearch', 'restoreSearch'] as const),
   ...([
     'update',
+    'updateOutputs',
     'removePlace',
     'resumePlaces',
     'dismissProblems',

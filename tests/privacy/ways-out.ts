@@ -1,10 +1,9 @@
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { calling, stating } from '../assist/asking.ts';
-import { textIn } from '../exports/dataset/reader.ts';
 import { startScriptedModel } from '../servers/model.ts';
 import type { Outlets } from './outlets.ts';
-import { feedsOfSite, pdfTextBelow, textBelow } from './written-files.ts';
+import { feedsOfSite, pdfTextBelow, textBelow, textOfDataset } from './written-files.ts';
 
 interface WayOut {
   readonly name: string;
@@ -92,14 +91,7 @@ export const waysOut: readonly WayOut[] = [
       return textBelow(path.join(folder, 'tables'));
     },
   },
-  {
-    name: 'dataset',
-    files: ['exports/dataset/dataset.ts'],
-    async ask({ cli, folder }) {
-      await cli('export', '--to', 'json', '--no-remember', '--out', path.join(folder, 'dataset'));
-      return textIn(path.join(folder, 'dataset'));
-    },
-  },
+  { name: 'dataset', files: ['exports/dataset/dataset.ts'], ask: textOfDataset },
   {
     name: 'OParl with its files',
     files: ['exports/selection/meetings.ts'],

@@ -1,7 +1,9 @@
 // Reads all that an export or a website has written to a folder.
+
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { textIn } from '../exports/dataset/reader.ts';
 import type { Outlets } from './outlets.ts';
 
 function filesBelow(folder: string): string[] {
@@ -27,4 +29,10 @@ export async function feedsOfSite({ cli, library, folder }: Outlets): Promise<st
   await library.publish(site, { unreviewed: true, people: true });
   const files = fs.globSync('{feed.xml,decisions.html,{feeds,decisions,searches}/*}', { cwd: site });
   return files.map((file) => `${file}\n${fs.readFileSync(path.join(site, file), 'utf8')}`).join();
+}
+
+/** Updates the dataset of the step before. */
+export async function textOfDataset({ cli, folder }: Outlets): Promise<string> {
+  await cli('export', '--to', 'json', '--no-remember', '--out', path.join(folder, 'dataset'));
+  return textIn(path.join(folder, 'dataset'));
 }
