@@ -1,17 +1,21 @@
-// Sends small minutes through HTTP, Redis and S3 into Meilisearch, and kills a worker and the server on the way.
+// Sends small minutes through HTTP, Redis and S3 into Meilisearch and a dataset, and kills a worker and the server on the way.
 // Fails unless every accepted upload has exactly one record and is in the index. Needs Linux and `.ci/servers`.
 //
 //   node bench/cluster.ts [SIZE…] [--checkout FOLDER]      default: 300 3000, with this checkout
+
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import { Meilisearch } from 'meilisearch';
+import { Client } from 'minio';
 import pRetry from 'p-retry';
 import { newKey } from '#apps/server/access-keys.ts';
 import { uploadResponse } from '#apps/server/schemas.ts';
+import type { DatasetState } from '#exports/dataset/package.ts';
 import { searchId } from '#exports/search/item-document.ts';
 import { openS3Store } from '#pipeline/store/objects/s3/s3.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
@@ -29,6 +33,8 @@ const { values, positionals } = parseArgs({
   options: { checkout: { type: 'string', default: path.join(import.meta.dirname, '..') } },
 });
 const address = 's3://minutes';
+const datasetBucket = 'dataset';
+type DataPackage = { minutebook: DatasetState };
 const filesPerUpload = 10;
 const { key, line: keyLine } = newKey(['write', 'metrics'], 'bench');
 const port = await freePort();
@@ -126,26 +132,54 @@ async function measure(size: number): Promise<void> {
     serve: commands.cpuSeconds('serve'),
     work: commands.cpuSeconds('work'),
   });
-  const push = async (step: string): Promise<void> => {
-    const cpuSeconds = await commands.run('push', '--store', address, '--to', 'meilisearch', '--url', search.url);
-    const requests = counter.take();
-    report(step, { cpuSeconds, allRequests: sum(requests), requests });
+  const outputs = {
+    push: ['--to', 'meilisearch', '--url', search.url],
+    export: ['--to', 'json', '--out', `s3://${datasetBucket}`],
   };
+  const client = new Client({ ...s3.service, endPoint: '127.0.0.1', port: s3.port, useSSL: false });
+  await client.makeBucket(datasetBucket);
+  /** The server leaves the outputs alone unless they are remembered. */
+  async function write(step: string, ...options: string[]): Promise<void> {
+    for (const [command, args] of Object.entries(outputs)) {
+      const cpuSeconds = await commands.run(command, '--store', address, ...args, ...options);
+      const requests = counter.take();
+      report(`${step} ${command}`, { cpuSeconds, allRequests: sum(requests), requests });
+    }
+  }
+  /** Until the server has only looked at the logs for longer than a batch takes. Returns the requests meanwhile. */
+  async function untilOutputsRest(): Promise<Record<string, number>> {
+    const all: Record<string, number> = {};
+    for (let isBusy = true; isBusy;) {
+      await sleep(15_000);
+      const requests = Object.entries(counter.take());
+      isBusy = requests.some(([name]) => !name.startsWith('LIST'));
+      for (const [name, count] of isBusy ? requests : []) all[name] = (all[name] ?? 0) + count;
+    }
+    return all;
+  }
 
   const files = await Array.fromAsync({ length: size }, (_, number) => fileOf(number));
   const start = performance.now();
   const accepted = await uploadWithCrashes(commands, files);
   const [cpuSeconds, requests, seconds] = [cpu(), counter.take(), (performance.now() - start) / 1000];
   report(`${size} documents`, { seconds, cpuSeconds, requestsPerDocument: sum(requests) / size, requests });
-  await push('first push');
+  await write('first', '--no-remember');
 
   const before = sum(cpu());
   accepted.push(...(await upload([await fileOf(size)])));
   await untilQueueIsEmpty();
   report('one more document', { cpuSeconds: sum(cpu()) - before, allRequests: sum(counter.take()) });
-  await push('one more push');
+  await write('one more', '--no-remember');
 
-  assert.equal(accepted.length, size + 1);
+  await write('unchanged');
+  await untilOutputsRest();
+  accepted.push(...(await upload([await fileOf(size + 1)])));
+  const followed = await untilOutputsRest();
+  report('one more document, with the outputs of the server', { allRequests: sum(followed), requests: followed });
+  const { minutebook } = (await json(await client.getObject(datasetBucket, 'datapackage.json'))) as DataPackage;
+  assert.equal(minutebook.counts.meetings, size + 2);
+
+  assert.equal(accepted.length, size + 2);
   await checkNothingLost(accepted, await openS3Store(address, s3.service, { create: false }), search.url);
   report('nothing was lost', { peakMegabytes: commands.peakMegabytes, loadAverage: os.loadavg() });
   const local = await importLocally(commands, files, folder);

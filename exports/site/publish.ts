@@ -10,7 +10,7 @@ import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import { siteAssetsFolder } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
-import { isInside } from '#pipeline/system/local-paths.ts';
+import { isAddress, isInside } from '#pipeline/system/local-paths.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
 import { continueSite } from './addresses/continuity.ts';
 import { addDecisionPages } from './decisions/page.ts';
@@ -147,7 +147,7 @@ function assets(logo: string): SiteFile[] {
 
 /** A store inside the site would be uploaded with it. */
 function checkApart(out: string, store: string): void {
-  if (out.trim() === '' || /^[a-z0-9]{2,10}:\/\//i.test(out))
+  if (out.trim() === '' || isAddress(out))
     throw new MinutebookError('bad_args', 'The site must be written to a local folder, or to s3://bucket/prefix.');
   if (existsSync(store) && (isInside(out, store) || isInside(store, out)))
     throw new MinutebookError(

@@ -22,7 +22,7 @@ const pauses = {
   /** Between looks at the logs. The changes of this time are one batch. S3 providers charge for each listing. */
   folder: 3_000,
   s3: 10_000,
-  /** After a failure, unless more changes. */
+  /** After a failure, unless more changes. It doubles with each further one. */
   retry: 30_000,
   /** Before a process without work ends. */
   idle: 300_000,
@@ -35,6 +35,8 @@ interface Lane {
   /** When everything is next compared, whatever the logs say. */
   due: number;
   used: number;
+  /** Runs that have failed in a row. */
+  failures: number;
   child?: Child<PublisherMethods> | undefined;
   running?: Promise<void> | undefined;
 }
@@ -43,7 +45,7 @@ export class Outputs {
   readonly #context: ServiceContext;
   readonly #builds: Builds;
   readonly #log: Log;
-  readonly #lanes: Lane[] = lanes.map((kinds) => ({ kinds, due: 0, used: 0 }));
+  readonly #lanes: Lane[] = lanes.map((kinds) => ({ kinds, due: 0, used: 0, failures: 0 }));
   #timer: NodeJS.Timeout | undefined;
   #places: { readonly listing: string; readonly all: readonly Place[] } | undefined;
   #error: string | undefined;
@@ -106,7 +108,7 @@ export class Outputs {
     const followsLogs = Date.now() < lane.due;
     if (!followsLogs) lane.due = Date.now() + listingInterval;
     const retry = (): void => {
-      lane.due = Math.min(lane.due, Date.now() + pauses.retry);
+      lane.due = Math.min(lane.due, Date.now() + pauses.retry * 2 ** lane.failures++);
     };
     try {
       if (!lane.child?.isAlive()) lane.child = forkChild<PublisherMethods>(programPath('publisher'), { exitError });
@@ -117,6 +119,7 @@ export class Outputs {
         for (const { isNew, message, ...problem } of problems)
           if (isNew) this.#log.warn({ place, ...problem }, message);
       if (results.some(({ state }) => state === 'failed')) retry();
+      else lane.failures = 0;
       const isShown = results.some(({ place, state }) => place === this.#context.site && state === 'updated');
       // It fails if a user has started a build meanwhile.
       if (isShown) await this.#builds.renewSite().catch(() => undefined);

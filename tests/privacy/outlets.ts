@@ -54,7 +54,7 @@ export async function openOutlets(
   ];
   const port = await freePort();
   // With a catalogue of its own, the server gains nothing from the work of the other processes.
-  const serve = `serve --keys keys --port ${port} --catalogue own.sqlite --site built --model any --model-url ${model.url}`;
+  const serve = `serve --keys keys --port ${port} --catalogue own.sqlite --site built --update-every never --model any --model-url ${model.url}`;
   const server = begin(...command(...serve.split(' ')));
   const ended = end(server);
   const mcp = await connectMcp(process.execPath, [program, 'mcp', '--store', store]);

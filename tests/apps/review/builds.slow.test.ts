@@ -135,7 +135,7 @@ it('calls an export of everything outdated after a body is renamed', async () =>
 it('stops a build', async () => {
   const build = await json('/v1/builds', 'POST', { kind: 'export', format: 'csv' });
   expect((await ask(`/v1/builds/${build.id}`, 'DELETE')).status).toBe(204);
-  expect(await json('/v1/builds')).toEqual({ builds: [], siteFolder: site });
+  expect(await json('/v1/builds')).toEqual({ builds: [], siteFolder: site, dataset: null });
 });
 
 it("builds in the operator's folder, serves only the site's files, and forgets the build at a removal", async () => {

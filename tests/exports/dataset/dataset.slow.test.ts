@@ -1,8 +1,12 @@
 // The dataset in a folder, and the safe defaults of the other exports, through the command line and the library.
+
 import fs from 'node:fs';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { lockOutput } from '#operations/updates/lock.ts';
+import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { openArchive } from '../../../index.ts';
 import { clerkIn, meetings } from '../../operations/updates/clerk.ts';
+import { openDesk } from '../../operations/updates/desk.ts';
 import { countsIn, entriesIn, follower, inFolder, jsonIn, meetingsIn, textIn } from './reader.ts';
 
 async function town() {
@@ -129,4 +133,22 @@ it.each(['meilisearch', 'csv', 'ndjson'])('--since of %s has a rename, a new ver
   expect(await next()).toMatchObject({ removed: 1, text: expect.stringContaining(draft) });
   await must('masks', 'add', 'Heath Assembly');
   expect(await next()).toMatchObject({ documents: 2, text: expect.not.stringContaining('Heath Assembly') });
+});
+
+it('says that an output is behind while it takes long to write', async () => {
+  await using desk = await openDesk();
+  await desk.archive.run('export', { to: 'json', out: desk.at('data') });
+  const codes = async () => (await desk.sources())[0]?.last?.problems.map(({ code }) => code);
+  const store = await openFolderStore(desk.at('store'), { create: false });
+  const lock = await lockOutput(store, { kind: 'dataset', place: desk.at('data') }, new AbortController().signal);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true });
+  onTestFinished(() => void vi.useRealTimers());
+  const started = Promise.withResolvers();
+  const updating = desk.archive.run('updateOutputs', {}, { onPlace: started.resolve });
+  await started.promise;
+  await vi.advanceTimersByTimeAsync(50_000);
+  await vi.waitFor(async () => expect(await codes()).toEqual(['behind']), 10_000);
+  await lock?.[Symbol.asyncDispose]();
+  await updating;
+  expect(await codes()).toEqual([]);
 });
