@@ -72,8 +72,8 @@ it.each([
   expect(events.map((event) => event.parent_id).sort()).toEqual([id, id, id, null]);
 });
 
-const linesIn = async (store: Store, format: string, name: RegExp, selection = {}) =>
-  [...(await exported(store, format, selection, undefined, localBoundary(store))).files]
+const linesIn = async (store: Store, format: string, name: RegExp, selection = {}, settings = {}) =>
+  [...(await exported(store, format, selection, undefined, localBoundary(store), settings)).files]
     .flatMap(([file, text]) => (name.test(file) ? String(text).trim().split('\n') : []))
     .map((line) => JSON.parse(line));
 
@@ -85,7 +85,9 @@ it.each([
   const alone = await linesIn(store, format, name);
   expect(alone).toMatchObject(Array(3).fill({ meetings: [first.id], meetingItems: [] }));
   put(store, minutes);
-  const lines = await linesIn(store, format, name);
+  // Like the tables, NDJSON leaves out what only repeats the minutes.
+  expect(await linesIn(store, 'ndjson', /^items/)).toMatchObject(Array(3).fill({ document: minutes.id }));
+  const lines = await linesIn(store, format, name, {}, { allVersions: format === 'ndjson' });
   expect(lines.filter((line) => !line.meetingItems?.length)).toMatchObject(Array(3).fill({ document: minutes.id }));
   expect(lines.find(({ document }) => document === second.id)).toMatchObject({
     meetings: [minutes.id],
