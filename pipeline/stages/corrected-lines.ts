@@ -20,7 +20,8 @@ export function withCorrectedLines(stage: Stage<Carried<JudgedDocument>, Carried
     ...stage,
     async run(input, context) {
       // Read once, because the OCR stage applies the rereadings among them.
-      const inputs = context.inputs ?? (await readInputs(context.store, input.original.sha256));
+      const inputs =
+        context.inputs ?? (context.isFirstReading ? [] : await readInputs(context.store, input.original.sha256));
       const { original, content } = await stage.run(input, { ...context, inputs });
       if (content.info.lineInput) return { original, content };
       const { inForce, numbers } = lineCorrections(inputs);

@@ -22,12 +22,12 @@ const cachedDocument = readDocument.extend({
 export const read: Stage<Original, Carried<ReadDocument>> = {
   ...labelOf('read'),
   async run(original, context) {
-    const inputs = context.inputs ?? (await readInputs(context.store, original.sha256));
+    const inputs = context.inputs ?? (context.isFirstReading ? [] : await readInputs(context.store, original.sha256));
     const companions = companionsIn(inputs);
     const companion = companions.conversion ?? companions.styleSheets;
     const variant = companion ? `-${hash('sha256', companion).slice(0, 12)}` : '';
     const key = keys.pages(original.sha256, context.build.readVersion + variant);
-    const kept = await readCache(key, cachedDocument, context);
+    const kept = context.isFirstReading ? null : await readCache(key, cachedDocument, context);
     const document = kept ?? (await readAndKeep(original, key, context, companions));
     const recovered = await recoverGlyphs(document, original, context);
     return { original, content: await withTranscription(recovered, original, { ...context, inputs }) };

@@ -14,7 +14,7 @@ import { withStoredPath } from '#pipeline/store/originals/stored-path.ts';
 import { linkMeeting } from '#pipeline/store/records/history.ts';
 import type { Manifest } from '#pipeline/store/records/manifest.ts';
 import { discardIfRemoved } from '#pipeline/store/records/removal.ts';
-import { documentState, meetingsOf } from '#pipeline/store/records/repository.ts';
+import { documentState, hasRecord, meetingsOf } from '#pipeline/store/records/repository.ts';
 import { type Summary, summarise } from '#pipeline/store/records/summary.ts';
 import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
 import { labelOf } from '#pipeline/system/config/stage-versions.ts';
@@ -52,7 +52,8 @@ export const split = (stages: Pipeline<Carried<Layout>, Carried<Minutes>>): Stag
     const plan = (all: readonly DocumentInput[]): PlannedMeeting[] =>
       planMeetings(original.sha256, isOneMeeting(all, layout) ? [] : detected, all, layout);
     const isStored = context.inputs === undefined && context.split === undefined && only === undefined;
-    if (isStored)
+    const mayHaveRecord = isStored && (!context.isFirstReading || (await hasRecord(store, original.sha256)));
+    if (mayHaveRecord)
       await carryOver(store, original.sha256, context.build.version, {
         isSplit,
         isReflowed: layout.info.typeset?.revised === 'reflowed',
@@ -65,8 +66,9 @@ export const split = (stages: Pipeline<Carried<Layout>, Carried<Minutes>>): Stag
         },
         transcriptionInput: Math.max(layout.info.transcriptionInput ?? 0, layout.info.lineInput ?? 0),
       });
-    if (isStored) await copyArchiveMasks(store, original.sha256, original.name, layout);
-    const inputs = context.inputs ?? asRead(await readInputs(store, original.sha256), layout);
+    const hasMasks = isStored && (await copyArchiveMasks(store, original.sha256, original.name, layout));
+    const hasNoInputs = context.isFirstReading && !mayHaveRecord && !hasMasks;
+    const inputs = context.inputs ?? (hasNoInputs ? [] : asRead(await readInputs(store, original.sha256), layout));
     const planned = plan(inputs);
     const listed = planned.map(({ id, range, digest }) => ({ id, range, digest }));
     const isVolume = planned.length > 1;

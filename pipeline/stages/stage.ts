@@ -36,6 +36,8 @@ export interface DocumentOptions extends Pick<ReadingContext, 'ocrEngine'> {
 export interface Context extends DocumentOptions, ReadingContext {
   /** Set for the stages that run once per meeting. */
   readonly meeting?: PlannedMeeting;
+  /** The file had neither inputs nor a record when its job began. The job looks for new inputs at its end. */
+  readonly isFirstReading?: boolean;
   /** Set if `read` gives pages that have passed the OCR stage before. */
   readonly isInspected?: boolean;
   /** Replaces the committed confidence weights while new ones are fitted. */

@@ -29,9 +29,12 @@ export async function asStoredFile(
   // Other formats cannot be compared: a style sheet may hide a word of a web page, for example.
   const isConverted = 'kind' in file && (file.kind === 'scan' || file.kind === 'text');
   if ((isConverted && !/\.docx$/i.test(file.name)) || opened.replaces?.length) return opened;
-  if (original.stored || (await store.stat(keys.original(original.sha256)))) return opened;
-  const earlier = (await earlierArrivals(store, log)).filter(isDelivered);
-  const id = await firstWithWordsOf(store, original, candidatesFor(file, original, earlier));
+  const isStored = async (): Promise<boolean> => (await store.stat(keys.original(original.sha256))) !== null;
+  // In a folder, asking for the file is cheaper than searching the arrivals. In a bucket, it is a request.
+  if (original.stored || (store.filePath(keys.original(original.sha256)) !== null && (await isStored()))) return opened;
+  const ids = candidatesFor(file, original, (await earlierArrivals(store, log)).filter(isDelivered));
+  if (ids.length === 0 || (await isStored())) return opened;
+  const id = await firstWithWordsOf(store, original, ids);
   const stored = id && (await store.stat(keys.original(id)));
   if (!id || !stored) return opened;
   return {

@@ -12,8 +12,9 @@ import { readCache } from '#pipeline/store/objects/cache.ts';
 import { keys } from '#pipeline/store/objects/keys.ts';
 import type { Original } from '#pipeline/store/originals/original.ts';
 import { canonicalJson } from '#pipeline/store/records/canonical-json.ts';
-import { updateCurrentKeys } from '#pipeline/store/records/current-keys.ts';
+import { updateCurrentKeys, writeFirstKey } from '#pipeline/store/records/current-keys.ts';
 import { describeFailure } from '#pipeline/store/records/failures.ts';
+import { hasPlainHistory } from '#pipeline/store/records/history.ts';
 import { manifest } from '#pipeline/store/records/manifest.ts';
 import { discardIfRemoved } from '#pipeline/store/records/removal.ts';
 import { finishedRecord, readRecord } from '#pipeline/store/records/repository.ts';
@@ -34,7 +35,7 @@ export async function processTask(task: Task, context: Omit<Context, 'note'>): P
   if (task.warmUp) return runTask(task, context, warmUp);
   const result = await (task.part ? processPart(task, task.part, context) : processDocument(task, pipeline, context));
   try {
-    if (result.summary !== null) await updateCurrentKeys(context.store, task.original.sha256);
+    if (result.summary !== null && !result.hasCurrentKey) await updateCurrentKeys(context.store, task.original.sha256);
     if (result.status === 'stopped' || !(await discardIfRemoved(context.store, task.original.sha256))) return result;
   } catch (error) {
     return stoppedBy(faultOf(error, 'emit'));
@@ -67,13 +68,22 @@ export function processPart(task: Task, part: Part, context: Omit<Context, 'note
 }
 
 /** Reads and caches the pages, and reports which of them need OCR. */
-async function readPart(task: Task, original: Original, context: Context, enter: Enter): Promise<Success> {
+async function readPart(task: Task, original: Original, shared: Context, enter: Enter): Promise<Success> {
+  const { store, build } = shared;
+  const mayFinish = task.part?.kind === 'read' && task.part.mayFinish && !mayBeVolume(original.size);
+  const isFirstReading =
+    !!mayFinish && (await hasPlainHistory(store, original.sha256, build.version, { isRead: false }));
+  const context = { ...shared, isFirstReading };
   const read = await reading.run(original, context, enter);
   const { document } = read.content;
   const ocrPages = pagesNeedingOcr(read.content, context.configuration);
-  const mayFinish = task.part?.kind === 'read' && task.part.mayFinish && !mayBeVolume(original.size);
   if (mayFinish && ocrPages.length === 0 && isWhole(document)) {
     const emitted = await afterReading.to(emit).run(read, context, enter);
+    const { revision, meetings } = emitted.manifest;
+    const isPlain =
+      isFirstReading && revision === 0 && meetings.length === 1 && !emitted.meetings[0]?.record.extraction.profile;
+    if (isPlain && (await writeFirstKey(store, original.sha256, build.version)))
+      return { ...(await delivered(task, emitted, context)), hasCurrentKey: true };
     if (!(await isStale(task, emitted, context))) return delivered(task, emitted, context);
   }
   await stagePages(original, document, context);

@@ -66,6 +66,8 @@ export interface Result {
   readonly ocrPageCount?: number;
   /** With `stopped`: the document needs OCR, and its task said to ask for the engine. */
   readonly needsEngine?: true;
+  /** The task has already brought `current/` up to date. */
+  readonly hasCurrentKey?: true;
   /** Only for `warmUp`. */
   readonly suggestions?: SuggestionList;
 }

@@ -40,10 +40,10 @@ export function unprintedText(name: string, inputs: readonly DocumentInput[]): s
   return texts.join('\f');
 }
 
-/** For every extraction of a stored file, so that later imports, OCR and metadata are covered. */
-export async function copyArchiveMasks(store: Store, fileId: string, name: string, layout: Layout): Promise<void> {
+/** For every extraction of a stored file, so that later imports, OCR and metadata are covered. False if there are no masks. */
+export async function copyArchiveMasks(store: Store, fileId: string, name: string, layout: Layout): Promise<boolean> {
   const masks = await readArchiveMasks(store);
-  if (masks.length === 0) return;
+  if (masks.length === 0) return false;
   const inputs = await readInputs(store, fileId);
   const unprinted = searchable(unprintedText(name, inputs));
   for (const mask of masks) {
@@ -51,4 +51,5 @@ export async function copyArchiveMasks(store: Store, fileId: string, name: strin
     const matches = [...matchesOnPages(layout, mask.quote, 'und'), ...matchesIn(unprinted, mask.quote, 'und')];
     if (matches.length > 0) await appendCopy(store, fileId, mask);
   }
+  return true;
 }

@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { open } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { errnoOf } from '#pipeline/system/system-errors.ts';
 import { keys } from '../objects/keys.ts';
@@ -39,9 +40,13 @@ export function storedOriginal(store: Store, id: string): Pick<Original, 'path' 
   return { path: store.filePath(key) ?? `${store.place}/${key}`, sha256: id, stored: true };
 }
 
+/** Up to this size, sending a file to a bucket is cheaper than first asking whether it is there. */
+const smallBytes = 2 ** 19;
+
 /** Puts the bytes of a file in the store under the hash they were identified by, unless they are there. */
 export function keepOriginal(store: Store, original: Original): Promise<'written' | 'present'> {
-  return store.putIfAbsent(keys.original(original.sha256), unchangedPieces(original));
+  const pieces = unchangedPieces(original);
+  return store.putIfAbsent(keys.original(original.sha256), original.size > smallBytes ? pieces : () => buffer(pieces));
 }
 
 /** Reads a stored original to its end: are its bytes there, and those of its name? */

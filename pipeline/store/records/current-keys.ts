@@ -3,6 +3,7 @@
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
+import { hasPlainHistory } from './history.ts';
 import { type DocumentState, documentState, documentsOfFile, listDocuments, listedMeetings } from './repository.ts';
 
 /** Requests at a time. */
@@ -15,15 +16,22 @@ async function contentOf(store: Store, document: DocumentState): Promise<string 
   const { id, fileId, record, failure } = document;
   if (record === null && failure === null) return null;
   const meetings = id === fileId ? await orCorruption(listedMeetings(store, document)) : [];
-  const content = {
-    id,
-    file: fileId,
-    record: record?.key ?? null,
-    text: record && keys.text(id, record.version),
-    failure: failure?.key ?? null,
-    laterMeetings: meetings instanceof Error ? [] : meetings.slice(1).map((meeting) => meeting.id),
-  };
-  return `${JSON.stringify(content)}\n`;
+  const later = meetings instanceof Error ? [] : meetings.slice(1).map((meeting) => meeting.id);
+  return textOf(id, fileId, record?.version, failure?.key, later);
+}
+
+function textOf(id: string, file: string, version?: string, failure?: string, laterMeetings: string[] = []): string {
+  const [record = null, text = null] = version ? [keys.record(id, version), keys.text(id, version)] : [];
+  return `${JSON.stringify({ id, file, record, text, failure: failure ?? null, laterMeetings })}\n`;
+}
+
+/**
+ * For the first record of a file that had a plain history, in two requests instead of eleven. False if anything else has
+ * happened to the file, so that `updateCurrentKeys` must follow.
+ */
+export async function writeFirstKey(store: Store, id: string, version: string): Promise<boolean> {
+  const written = await store.putIfAbsent(keys.current(id), Buffer.from(textOf(id, id, version)));
+  return written === 'written' && hasPlainHistory(store, id, version, { isRead: true });
 }
 
 async function isRight(store: Store, id: string, content: string | null): Promise<boolean> {

@@ -13,7 +13,8 @@
 // All but the last two are empty objects. The keys say what is current, so a listing reads the history without one GET.
 
 import { keys } from '../objects/keys.ts';
-import type { Store } from '../objects/store.ts';
+import type { Store, StoredObject } from '../objects/store.ts';
+import { historyObjects } from './history-listing.ts';
 import { baseVersion, inputsOfVersion } from './versions.ts';
 
 /** Concurrent writers may pick the same number. Key order then decides, so a `request` beats a `refresh`. */
@@ -121,6 +122,19 @@ function parseAssignment(name: string): Assignment[] {
 
 export async function readHistory(store: Store, id: string): Promise<History> {
   return parseHistory(await Array.fromAsync(store.list(keys.history(id, ''))));
+}
+
+/** True if the file has no inputs, profile or later meetings, and no other version was ever asked for. */
+export async function hasPlainHistory(
+  store: Store,
+  id: string,
+  version: string,
+  { isRead }: { isRead: boolean },
+): Promise<boolean> {
+  const [first, ...others] = await historyObjects(store, id, { strays: true });
+  const isChecksum = ({ key }: StoredObject): boolean =>
+    isRead && key.startsWith(keys.history(id, `sha256.${version}.`));
+  return first?.key === keys.history(id, `${padded(1)}.request.${version}`) && others.every(isChecksum);
 }
 
 /** With their base versions, lowest revision first. */

@@ -12,6 +12,7 @@ import { recordHash } from './content-hash.ts';
 import { type DocumentState, type FailureRef, type RecordRef, resolveState, stateFolders } from './current.ts';
 import { unreadableFailure } from './failures.ts';
 import { readHistory } from './history.ts';
+import { historyObjects } from './history-listing.ts';
 import { mergeById } from './listing.ts';
 import { type ListedMeeting, readMeetings } from './manifest.ts';
 import { parseResult } from './migrations.ts';
@@ -47,6 +48,12 @@ export async function* listDocuments(store: Store, prefix = ''): AsyncIterable<D
 /** The state of one document. For an unknown id it has no original and no results. */
 export async function documentState(store: Store, id: string): Promise<DocumentState> {
   return withVolume(store, await ownState(store, id), new Map());
+}
+
+/** The same for a file whose original has just been written. It takes one request, unless the file has a history. */
+export async function newDocumentState(store: Store, id: string, size: number): Promise<DocumentState> {
+  const history = await historyObjects(store, id, { strays: true });
+  return history.length > 0 ? documentState(store, id) : resolveState(store, id, [{ key: keys.original(id), size }]);
 }
 
 /** The meetings that a base version found in a file, in printed order, the file itself first. */

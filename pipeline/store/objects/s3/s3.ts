@@ -4,13 +4,18 @@ import type { S3Service } from '#pipeline/system/config/services.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { errnoOf, ignoreReadOnly, noConditionalWrites } from '#pipeline/system/system-errors.ts';
 import { checkKey } from '../keys.ts';
-import type { Store } from '../store.ts';
+import type { Store, StoredObject } from '../store.ts';
 import { type S3Address, s3AddressOf, withoutBucket } from './address.ts';
 import { bucketExists } from './bucket.ts';
 import { withoutUnusedPath } from './endpoint.ts';
 import { isLogKey, openLogs } from './log.ts';
 import { openObjects, probeKey, type S3Objects } from './objects.ts';
 import { openRequests, pathNote, type S3Requests } from './requests.ts';
+
+/** Every upload writes these or asks for them, and nothing deletes them. */
+const isMarker = (key: string): boolean => key.startsWith('format/') || key === 'arrivals/complete';
+/** Milliseconds for which one is remembered, since a bucket may be emptied or restored. */
+const markerLifetime = 10_000;
 
 /**
  * Opens the store at `s3://bucket/prefix`, making the bucket if `create` says so.
@@ -38,6 +43,14 @@ export async function openS3Store(address: string, given: S3Service, options: { 
       if (causeOf(error) !== 'AccessDenied') throw error;
     });
   const logs = openLogs(objects);
+  const markers = new Map<string, { readonly found: StoredObject; readonly expires: number }>();
+  const stat = async (key: string): Promise<StoredObject | null> => {
+    const known = markers.get(key);
+    if (known && performance.now() < known.expires) return known.found;
+    const found = await backendOf(key).stat(key);
+    if (found && isMarker(key)) markers.set(key, { found, expires: performance.now() + markerLifetime });
+    return found;
+  };
   const backendOf = (key: string) => {
     checkKey(key, { strays: true });
     return isLogKey(key) ? logs : objects;
@@ -51,7 +64,7 @@ export async function openS3Store(address: string, given: S3Service, options: { 
     async putIfAbsent(key, body) {
       checkKey(key);
       await probeOnce();
-      return objects.putIfAbsent(key, body);
+      return isMarker(key) && (await stat(key)) ? 'present' : objects.putIfAbsent(key, body);
     },
     async replace(key, bytes) {
       checkKey(key);
@@ -60,9 +73,12 @@ export async function openS3Store(address: string, given: S3Service, options: { 
     },
     get: async (key) => backendOf(key).get(key),
     open: async (key, range) => backendOf(key).open(key, range),
-    stat: async (key) => backendOf(key).stat(key),
+    stat,
     list: (start) => (isLogKey(start) || start === '' ? logs : objects).list(start),
-    delete: async (key) => backendOf(key).delete(key),
+    async delete(key) {
+      markers.delete(key);
+      return backendOf(key).delete(key);
+    },
     async append(key, bytes) {
       checkKey(key);
       return logs.append(key, bytes);
