@@ -1,6 +1,7 @@
 // Reads one document from the record repository and converts it to catalogue rows.
 
 import { hash } from 'node:crypto';
+import { asAnswered, isUncheckedDocument } from '#extractors/privacy/closures/unchecked.ts';
 import { linesOutsideItems } from '#extractors/privacy/publication/outside-lines.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
@@ -76,7 +77,7 @@ export async function rowsOf(
     review: loaded.record.review?.status ?? row.review,
     ...answered,
     ...published,
-    ...(inputs.damage.length > 0 && { withheld: 1 as const }),
+    ...((inputs.damage.length > 0 || isUncheckedDocument(asAnswered(own, inputs.answer))) && { withheld: 1 as const }),
   }));
   const otherNames = await readOtherNames(store, inputs.nameKeys);
   return { ...rows, documents, issues, passages, failures, record, own, text, otherNames, isDateMasked };

@@ -1,5 +1,6 @@
 // Hashes the items of a record, so that the feed can report which of them changed.
 import { hash } from 'node:crypto';
+import { garbledPages } from '#extractors/privacy/closures/unchecked.ts';
 import { publicView } from '#pipeline/public/view.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 import { itemLine } from '../ndjson/item-line.ts';
@@ -11,8 +12,8 @@ import { itemLine } from '../ndjson/item-line.ts';
  */
 export function itemHashes(record: MinutesRecord, restricted?: Set<string>): ReadonlyMap<string, string> {
   const { masks, maskedQuotes } = record.review ?? {};
-  // Applying masks needs the text. Instead, every item changes with them.
-  const masking = masks ? JSON.stringify([masks, maskedQuotes]) : '';
+  // Applying masks needs the text. Instead, every item changes with them, and with the release of a garbled page.
+  const masking = (masks ? JSON.stringify([masks, maskedQuotes]) : '') + garbledPages(record).join();
   const shown = publicView(
     record.review ? { ...record, review: { ...record.review, masks: undefined } } : record,
   ).record;

@@ -7,7 +7,7 @@ import { isPublished } from './documents/archive.ts';
 import type { LeftOut, LeftOutReason, PublishReport, ReportedDocument } from './options.ts';
 
 const approve = 'with `minutebook corrections clear ID` or in `minutebook review`';
-const lapsedAdvice = `The approval has lapsed, because there are new words. See and approve them ${approve}.`;
+const lapsedAdvice = `The approval has lapsed, because words have changed. See and approve them ${approve}.`;
 
 const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | 'taken-down' | 'unanswered', string>> = {
   unanswered: `Nobody has said whether the public may see its file. ${howToAnswer} Or approve it ${approve}.`,
@@ -66,7 +66,7 @@ export function reportOn(
       const lacksApproval = ['unanswered', 'not-cleared', 'needs-approval'].includes(reason);
       const own = byReason.get(reason) ?? [];
       const lapsed = lacksApproval ? own.filter(({ omission }) => JSON.parse(String(omission))?.hasLapsed).length : 0;
-      const ofSome = lapsed > 0 ? ` The approval of ${lapsed} has lapsed, because of new words.` : '';
+      const ofSome = lapsed > 0 ? ` The approval of ${lapsed} has lapsed, because words have changed.` : '';
       const text = lapsed === own.length ? lapsedAdvice : advice[reason] + ofSome;
       return own.length > 0
         ? [{ ...causeOf(reason), advice: text, count: own.length, documents: own.map(reported) }]

@@ -165,6 +165,8 @@ export interface PlacedClosure extends Pick<Closure, 'scope' | 'evidence'> {
 /** A `clear` or a `review`. Those of earlier releases say what was withheld instead of what was seen, or neither. */
 export interface Clearance extends MeetingRange {
   readonly op: 'clear' | 'review';
+  /** It was given for an earlier version of the meeting. */
+  readonly isCarried?: boolean;
   readonly seen?: readonly SeenPage[] | undefined;
   readonly unpublished?: Unpublished | undefined;
 }

@@ -1,4 +1,4 @@
-// Finds the words that one reading of a text has and another lacks. Order, spacing, case and punctuation are ignored.
+// Finds the words that one reading of a text has and another lacks. Spacing, case and punctuation are ignored.
 import type { Span } from './offsets.ts';
 
 export interface TextWord extends Span {
@@ -17,7 +17,7 @@ export function wordsIn(text: string): TextWord[] {
   }));
 }
 
-/** Each occurrence counts, so that a name is new in a complaint although it was in the attendance list before. */
+/** In any order. Each occurrence counts, so that a name is new in a complaint although it was in the attendance list before. */
 export function addedWords<Word extends TextWord>(before: readonly string[], now: readonly Word[]): Word[] {
   const keys = now.map(({ key }) => key);
   const surplus = new Map<string, number>();
@@ -54,6 +54,30 @@ export function addedWords<Word extends TextWord>(before: readonly string[], now
     count(keys[i] ?? '', -1);
   }
   return now.filter((_, i) => added.has(i));
+}
+
+/** Whether `now` has all the words of `before` in their order, perhaps with others between them. */
+export function followInOrder(before: readonly string[], now: readonly string[]): boolean {
+  let found = 0;
+  for (let at = 0; at < now.length && found < before.length;) {
+    const [own, other] = sameLetters(before, found, now, at);
+    found += own;
+    at += other || 1;
+  }
+  return found === before.length;
+}
+
+/** How many words from `from` and from `at` on spell the same, or none. Figures are never joined: 5.00 is not 500. */
+function sameLetters(before: readonly string[], from: number, now: readonly string[], at: number): [number, number] {
+  let [own, other, left, right] = [1, 1, before[from] ?? '', now[at] ?? ''];
+  while (left !== right) {
+    const isShorter = right.startsWith(left);
+    const next = isShorter ? before[from + own++] : left.startsWith(right) && now[at + other++];
+    if (!next || /\p{N}/u.test(left + next)) return [0, 0];
+    if (isShorter) left += next;
+    else right += next;
+  }
+  return [own, other];
 }
 
 /** The start and end of each run of adjacent words that are all `wanted`. */

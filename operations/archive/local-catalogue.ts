@@ -114,14 +114,23 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   };
 }
 
-/** Does not read the store. Null if the public catalogue is wanted and has yet to be built by today's rules. */
+/** Reads the store only to refuse a public catalogue that lacks a mask. Null if the public catalogue is wanted and has yet to be built by today's rules. */
 async function existingFile(store: Store, named: string | null, isPublic: boolean): Promise<string | null> {
   const { statusOfFile } = await import('#catalogue/file-status.ts');
   const file = named ?? catalogueFileOf(store, null, { update: false });
   const publicFile = publicCatalogueFile(file);
   if (isPublic) {
     if ((await statusOfFile(publicFile)) !== 'catalogue') return null;
-    return (await (await snapshots()).readSnapshot(publicFile, true, () => publicFile))?.result ?? null;
+    const sql = 'SELECT document, fingerprint FROM document_inputs';
+    const found = await (await snapshots()).readSnapshot(publicFile, true, (db) => db.prepare(sql).all());
+    if (found === null) return null;
+    const { requireMasksIn } = await import('#catalogue/protection/unreached.ts');
+    const fingerprints = new Map(found.result.map((row) => [String(row.document), String(row.fingerprint)]));
+    await requireMasksIn(store, fingerprints).catch((error: unknown) => {
+      // A copy of the catalogue may be used where there is no store.
+      if (!(named && error instanceof MinutebookError && error.code === 'bad_args')) throw error;
+    });
+    return publicFile;
   }
   if ((await statusOfFile(file)) === 'catalogue') return file;
   throw new MinutebookError(

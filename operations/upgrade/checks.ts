@@ -63,7 +63,7 @@ export const checks: Readonly<Record<string, Check>> = {
   markers: { test: (each) => markedPlaces(each).length, text: 'Decide the words that were read through a marker: `minutebook masks markers`.' },
   'mask-doubts': { test: ({ review }) => review?.doubtfulMatches?.length, text: 'Decide the doubtful matches of masks: `minutebook masks doubts`.' },
   'lost-edits': { test: ({ review }) => review?.lostMasks?.length || review?.unanchored.length, text: 'These are withheld, or have a correction whose text is no longer found. `minutebook corrections list ID` says why.' },
-  approvals: { test: ({ review }) => review?.clearance === 'lapsed', text: 'These have new public words. Read and approve them again: `minutebook corrections clear ID`.' },
+  approvals: { test: ({ review }) => review?.clearance === 'lapsed', text: 'Their public words have changed. Read and approve them again: `minutebook corrections clear ID`.' },
   split: { test: ({ isSplitAnew }) => isSplitAnew, text: 'These files are now split into other meetings. Check their boundaries in the app.' },
   handwriting: { test: ({ extraction }) => extraction.coverage.handwrittenPages, text: 'Handwritten pages give no facts without a transcription or a correction. Check them in the app.' },
   restricted: row('0.17.0', ({ supplied }) => supplied?.restricted, 'A restriction now covers the other versions of a meeting. With `minutebook metadata`, give access=open to an open edition, and to minutes whose draft you restricted only to hide it.'),

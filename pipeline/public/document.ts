@@ -8,7 +8,7 @@ import { linesOutsideItems } from '#extractors/privacy/publication/outside-lines
 import type { Span } from '#extractors/text/span.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 import { restrictionsOf } from './restrictions.ts';
-import type { PublicView } from './view.ts';
+import { type PublicView, sourceOf } from './view.ts';
 
 export interface PublicDocument {
   readonly record: MinutesRecord;
@@ -21,8 +21,15 @@ export interface PublicDocument {
   readonly outside: readonly Span[];
   /** Differs whenever the record, the text or the list of withheld parts does. */
   readonly digest: string;
-  /** Which printed lines are shown. `masked` is the whole text with its masks applied, so only those lines of it are public. */
-  onPages(layout: Layout): { readonly open: OpenLines; readonly masked: string };
+  /** Which printed lines are shown. */
+  onPages(layout: Layout): PublicPages;
+}
+
+export interface PublicPages {
+  readonly layout: Layout;
+  readonly open: OpenLines;
+  /** The whole text with its masks applied, so only the `open` lines of it are public. */
+  readonly masked: string;
 }
 
 /** `view` is the public view of `stored`, and `fullText` its canonical text. Null if the whole document is withheld. */
@@ -33,7 +40,7 @@ export function publicDocumentOf(
 ): PublicDocument | null {
   const { record, withheld } = view;
   if (record === null) return null;
-  const source = view.withoutWording?.() ?? stored;
+  const source = sourceOf(view, stored);
   const restrictions = restrictionsOf(source, fullText);
   const findRemarks = (): Remark[] => (view.withoutWording ? [] : closedRemarks(source, fullText ?? ''));
   const remarks = restrictions.hasClosed ? null : findRemarks();
@@ -46,6 +53,7 @@ export function publicDocumentOf(
       return hash('sha256', JSON.stringify([record, text, withheld]));
     },
     onPages: (layout) => ({
+      layout,
       open: openLinesOf(source, record, restrictions, remarks ?? findRemarks(), layout),
       masked: text ?? restrictions.maskedText(),
     }),

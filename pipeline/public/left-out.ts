@@ -7,7 +7,7 @@ export interface Omission {
   readonly answer: PublicationAnswer | undefined;
   /** It is left out because it lacks an approval, and its file needs one or has no answer. */
   readonly awaitsApproval: boolean;
-  /** For the website's report: it was approved, but has new words. */
+  /** For the website's report: it was approved, but its words have changed. */
   readonly hasLapsed?: true;
 }
 

@@ -1,9 +1,10 @@
 // Finds what a person must decide before a document is approved together with others. The review app uses this module too.
+
+import { garbledPages } from '#extractors/privacy/closures/unchecked.ts';
 import { contradictoryVotes } from '#schemas/contradictory-votes.ts';
 import { undecidedDisputes } from '#schemas/dispute.ts';
 import type { MaskSuggestionList } from '#schemas/edits/masks.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
-import { garbledPages } from './garbled.ts';
 import { undecidedMatches } from './undecided.ts';
 
 export function recordedObstacle(record: MinutesRecord): string | undefined {

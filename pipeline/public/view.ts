@@ -2,11 +2,12 @@
 // After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
 
 import { closuresOf } from '#extractors/privacy/closures/closures.ts';
-import { pagesOf, uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import { asAnswered, pagesOf, uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
 import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { documentState, readRecord, readText } from '#pipeline/store/records/repository.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { Attachment, MinutesRecord } from '#schemas/record.ts';
 import { isCleared } from './clearance.ts';
 import { allowedFields } from './fields.ts';
@@ -30,7 +31,14 @@ export interface PublicView {
   readonly withheld: readonly Withheld[];
   /** If the file is already public: the full record with only what people have hidden. Like `fullText`, it is not public. */
   readonly withoutWording?: () => MinutesRecord;
+  readonly answer?: PublicationAnswer | undefined;
 }
+
+/** The full record that a view was made from. It is not public. */
+export const sourceOf = (
+  { withoutWording, answer }: Omit<PublicView, 'record'>,
+  stored: MinutesRecord,
+): MinutesRecord => withoutWording?.() ?? asAnswered(stored, answer);
 
 export interface StoredView extends PublicView {
   /**
@@ -58,6 +66,8 @@ interface ViewOptions {
   readonly clearance?: 'required' | 'assumed' | undefined;
   /** For the person who is to approve it: a document that waits for that has its view already. Never for the public. */
   readonly isPreview?: boolean | undefined;
+  /** With `isPreview`: so has a version that another has replaced. */
+  readonly isCompared?: boolean | undefined;
   /** The canonical text, if the caller has it already. */
   readonly text?: string;
 }
@@ -70,7 +80,10 @@ export function readPublicView(
   options: ViewOptions = {},
 ): Promise<StoredView> {
   const hold = holdOn(store, record.id, version, options.isPreview);
-  return readView(store, record, version, options, hold, store.checked[record.id] ?? {});
+  const known = store.checked[record.id];
+  if (hold === 'superseded' && options.isPreview && options.isCompared && known?.version === version)
+    return readView(store, record, version, options, null, { answer: known.answer });
+  return readView(store, record, version, options, hold, known ?? {});
 }
 
 /** The same for the current record of a document. Null if it has none. */
@@ -132,13 +145,14 @@ async function readView(
     };
   }
   const isAlreadyPublic = answer === 'already-public';
-  const source = isAlreadyPublic ? await withoutWording(store, record) : record;
+  const source = isAlreadyPublic ? await withoutWording(store, record) : asAnswered(record, answer);
   const bytes = given === undefined && (await orCorruption(readText(store, record, version)));
   const text = given ?? (bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : null);
   const { record: shown, withheld } = publicView(source, text);
   const view = {
     record: shown,
     withheld,
+    answer,
     fullText: () => text,
     outdated: false,
     uncleared: shown !== null && standing.state !== 'public',

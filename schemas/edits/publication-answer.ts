@@ -44,6 +44,10 @@ export const answerReport = z.strictObject({
   unanswered: z.int(),
   linkedPapers: z.int().optional().describe('selected because they are papers of the meetings of the body'),
   sharedWithOtherBodies: z.array(z.string()).describe('ids of files of the body that were therefore not made public'),
+  stillRestricted: z
+    .array(z.strictObject({ place: z.string().optional(), files: z.array(z.string()) }))
+    .optional()
+    .describe('ids of files that keep a narrower restriction: that of the source at `place`, or else their own'),
   sources: z
     .array(z.strictObject({ place: z.string(), answer: z.enum([...publicationAnswer.options, 'none']) }))
     .optional()

@@ -20,10 +20,10 @@ it('says that an approval has lapsed, and counts no replaced file as withheld', 
   await office.archive.correct(old, [{ op: 'clear' }]);
   const id = await office.save('a.pdf', { day: '9 December 2024', resident: 'Mr Oakes, of 14 Orchard Row,' });
   const { stderr } = await run('import', office.folder, '--ocr', 'never');
-  expect(stderr).toMatch(new RegExp(`has lapsed .* new words.*corrections clear ${id.slice(0, 12)}`));
+  expect(stderr).toMatch(new RegExp(`has lapsed .* words have changed.*corrections clear ${id.slice(0, 12)}`));
   expect(stderr).not.toContain('has the approval');
   const { stdout } = await run('publish', '--no-pdf', '--out', office.site);
-  expect(stdout).toMatch(/has lapsed.* new words.*corrections clear ID/);
+  expect(stdout).toMatch(/has lapsed.* words have changed.*corrections clear ID/);
   expect(stdout).not.toContain('Nobody has said');
   expect((await run('corrections', 'preview', id)).stderr).toMatch(/contact details: 14 Orchard Row/);
   expect(await counts()).toMatchObject({ withheldMeetings: 1, unreadDocuments: 0 });

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { minutebook } from '../apps/command.ts';
-import { minutes, openOffice, type Wording } from './revisions.ts';
+import { minutes, openOffice, run, type Wording } from './revisions.ts';
 
 const mask = { op: 'mask', selection: { quote: 'Hester Quill' } } as const;
 const payee = { op: 'set', fact: 'i2.d1.m1', values: { payee: 'Ashby and Daughters' } } as const;
@@ -129,21 +129,57 @@ it('carries the corrections whose words are still there, names the others, and r
   expect(await office.values(countedPayees)).toEqual(['Ashby Roofing']);
 });
 
-it('keeps an approval until the public would get a new word', async () => {
+it('keeps an approval while the public words are the same', async () => {
   await using office = await openOffice();
   const old = await office.save('a.pdf', { remark: 'Birds nest there.' });
   await office.import({ needsApproval: true });
   await office.archive.correct(old, [mask]);
   await office.archive.correct(old, [{ op: 'clear' }]);
-  await office.save('a.pdf');
+  await office.save('a.pdf', { remark: 'Birds nest there!' });
   await office.import({ needsApproval: true });
-  expect(await office.published()).toMatch(/^(?!.*(?:Quill|Birds)).*drains/s);
+  expect(await office.published()).toMatch(/^(?!.*Quill).*Birds nest there!/s);
   const id = await office.save('a.pdf', { remark: 'Mr Zorblatt objects.' });
   await office.import({ needsApproval: true });
   expect(await office.published()).not.toMatch(/Zorblatt|Quill|Birds/);
   const { review } = (await office.archive.corrections(id)).record;
   expect(review).toMatchObject({ clearance: 'lapsed', newText: [{ page: 1 }] });
   expect(review?.newText?.map(({ start, end }) => end - start)).toEqual(['Mr Zorblatt objects'.length]);
+});
+
+it('shows the approver what a version has lost, with masked words as bars, and compares any two', async () => {
+  await using office = await openOffice();
+  const first = await office.save('a.pdf', { remark: 'Ivo Marsh says that it should not be cut.' });
+  await office.import({ needsApproval: true });
+  await office.archive.correct(first, [{ op: 'clear' }]);
+  const second = await office.save('a.pdf', { remark: 'Ivo Marsh says that it should be cut.' });
+  await office.import({ needsApproval: true });
+  expect(await office.published()).not.toContain('should be cut');
+  const third = await office.save('a.pdf', { remark: 'It should be cut.', sum: 1900 });
+  await office.import({ needsApproval: true });
+  await run(office, 'masks', 'add', 'Ivo Marsh');
+  const { corrections } = await office.archive.corrections(third);
+  for (const { number, changes } of corrections)
+    if (changes[0]?.unplaced) await office.archive.correct(third, [{ op: 'undo', number }]);
+  const compared = await run(office, 'corrections', 'preview', second, '--against', first);
+  expect(compared.stdout).toMatch(/^page 1: [^[{]*should \[-not-\] be cut[^[{]*$/);
+  const { stderr } = await run(office, 'corrections', 'clear', third);
+  expect(stderr).toMatch(/£1,\[-400-\]\{\+900\+\}.*\[-█[█ ]* says that-\].*\[-not-\]/s);
+  expect(stderr).not.toContain('Marsh');
+  expect(await office.published()).toContain('should be cut');
+});
+
+it('refuses a public search without an update while its catalogue lacks a mask', async () => {
+  await using office = await openOffice();
+  const id = await office.save('a.pdf');
+  await office.import();
+  const search = (...options: string[]) => run(office, 'search', 'drains', '--public', ...options);
+  await search();
+  await office.archive.metadata({ id, set: { shelfMark: 'Box 7' } });
+  expect((await search('--no-update')).stdout).toContain('Quill');
+  await office.archive.correct(id, [mask]);
+  expect(await search('--no-update')).toMatchObject({ stdout: '', stderr: expect.stringMatching(/A mask or closure/) });
+  await search();
+  expect((await search('--no-update')).stdout).toMatch(/^(?!.*Quill).*drains/s);
 });
 
 it.each(['restricted', 'withdrawn'])('hides the draft and the next version of minutes that are %s', async (how) => {

@@ -14,6 +14,8 @@ import { publicView } from '#pipeline/public/view.ts';
 import { type Change, correction, correctionVersion } from '#schemas/edits/correction.ts';
 import { documentOf } from '../extractors/typeset.ts';
 
+const same = { added: [], removed: [] };
+
 const head = ['!Hollis Gap Select Board', '!Minutes of March 12, 2024', 'Present: Alma Quill (Chair), Bruno Marlow'];
 const roads = ['!1. Roads', 'Marlow moved to repair the road. Motion carried 2-0.'];
 const pond = ['!2. Pond', 'The motion to dredge the pond carried.'];
@@ -29,7 +31,8 @@ async function read(pages: string[][], ...changes: Change[]) {
   const layout = layOut(typeset);
   const document = publicDocumentOf(record, publicView(record, text), text);
   const newText = record.review?.newText?.map(({ start, end }) => text.slice(start, end)).join(' ');
-  const shown = document && previewOf(document, layout, []).paragraphs.map((paragraph) => paragraph.text);
+  const shown =
+    document && previewOf(document, document.onPages(layout), same).paragraphs.map((paragraph) => paragraph.text);
   return { record, text, layout, document, shown, newText, clearance: record.review?.clearance };
 }
 
@@ -49,7 +52,9 @@ it('previews the closing time below a closed item, and withholds one that was no
   const closed = [...head, ...roads, ...pond, 'This item was taken in closed session.'];
   const draft = await read([[...closed, 'The meeting adjourned at 8:45 pm.']]);
   expect(draft.document?.record.meeting.endTime).toBe('20:45');
-  expect(draft.document && previewOf(draft.document, draft.layout, []).values).toContain('20:45');
+  expect(draft.document && previewOf(draft.document, draft.document.onPages(draft.layout), same).values).toContain(
+    '20:45',
+  );
   const seen = seenInOtherFile(seenPages(draft.record, draft.layout));
   const approval = { op: 'clear', from: startOfFile, to: null, seen } as const;
   const { record, document, clearance } = await read([[...closed, 'The meeting adjourned at 9:05 pm.']], approval);

@@ -27,6 +27,20 @@ it('does not let a key that may only upload call a file public, or change an ans
   expect((await answer(site.key('review'), {})).json()).toMatchObject({ files: 1, needsApproval: 1 });
 });
 
+it('gives the files of an upload an open answer only once all its metadata is valid', async () => {
+  const site = await openSite({ redis: null });
+  onTestFinished(site.close);
+  const key = site.key('admin');
+  const upload = async (metadata: string) => {
+    const body = form({ 'a.pdf': pdf });
+    body.append('metadata', metadata);
+    const { status } = await site.ask('/v1/documents?alreadyPublic=true', { key, method: 'POST', body });
+    return [status, (await site.ask('/v1/publication-answers', { key, method: 'POST', body: {} })).json()];
+  };
+  expect(await upload('{"access": "closed"')).toMatchObject([400, { files: 1, unanswered: 1 }]);
+  expect(await upload('{"shelfMark": "Box 7"}')).toMatchObject([202, { alreadyPublic: 1 }]);
+});
+
 it('stores the answer of `enqueue` before any worker has the file', async () => {
   const redis = await startRedis();
   onTestFinished(redis.kill);

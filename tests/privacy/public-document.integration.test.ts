@@ -169,6 +169,6 @@ it('leaves out what is masked while the site is being built', async () => {
   await cli('corrections', 'undo', id, '1');
   expect((await cli('corrections', 'preview', id)).stdout).toContain('Mrs Zqatenant has the plot');
   const { stderr } = await cli('corrections', 'clear', id);
-  expect(stderr).toContain('New since the last approval:\n  page 1: A letter from {+Zqaletter+} was read.');
+  expect(stderr).toContain('Changed since the last approval:\n  page 1: A letter from {+Zqaletter+} was read.');
   expect(stderr).not.toContain('Zqatenant');
 });

@@ -60,6 +60,7 @@ it.each(seeds)('follows the answers in every way out, with seed %i', async (seed
   await library.import(path.join(folder, 'web'), { jobs: 1, byWording: true });
   const done: string[] = [];
   const answers: Answer[] = ['by-wording'];
+  const isForDocuments = [false];
   const entryPoints = [
     (answer: Answer | 'undo') => cli('publication', path.join(folder, 'web'), `--${answer}`),
     (answer: Answer | 'undo') => library.answerPublication({ answer, paths: [path.join(folder, 'web')] }),
@@ -109,9 +110,16 @@ it.each(seeds)('follows the answers in every way out, with seed %i', async (seed
     }
   }
   async function answer(change: Answer | 'undo') {
-    await entryPoints[(seed + done.length) % entryPoints.length]?.(change);
+    // An answer for the folder would not open what one for the documents has restricted.
+    const entry =
+      isForDocuments.some(Boolean) && change !== 'undo' && change !== 'needs-approval'
+        ? 2
+        : (seed + done.length) % entryPoints.length;
+    await entryPoints[entry]?.(change);
     if (change === 'undo') answers.pop();
     else answers.push(change);
+    isForDocuments[answers.length - 1] ??= entry === 2;
+    isForDocuments.length = answers.length;
     await check(change);
   }
 

@@ -60,6 +60,9 @@ const isServed = ({ isHeld }: Meeting): boolean => !isHeld;
 const isNamedAsLeftOut = ({ record, text, isHeld }: Meeting): boolean =>
   isHeld || publicView(record, text).record === null || record.review?.clearance === 'lapsed';
 
+/** It lacks a word of the version whose approval it took over. */
+const approvedForOtherWords = ['66fbf58c'];
+
 /** By file, because an upgrade may divide a file into other meetings. Empty if the upgrade was safe. */
 export function publicChanges(before: readonly Meeting[], after: readonly Meeting[]): string[] {
   return [...Map.groupBy(before, ({ record }) => record.file.sha256)].flatMap(([id, earlier]) => {
@@ -68,7 +71,9 @@ export function publicChanges(before: readonly Meeting[], after: readonly Meetin
     const [was, is] = [shownIn(earlier.filter(isServed)), shownIn(later.filter(isServed))];
     const appeared = wordsIn(earlier.flatMap(hiddenWords)).difference(shownIn(earlier)).intersection(is);
     const named = wordsIn(textsOf(later.filter(isNamedAsLeftOut)));
-    const gone = was.difference(is).difference(named);
+    // A later release may find a masked name in more places.
+    const masked = wordsIn(earlier.flatMap(({ record }) => record.review?.maskedQuotes ?? []));
+    const gone = was.difference(is).difference(named).difference(masked);
     const isScan = earlier.some(({ record }) => record.extraction.coverage.ocrPages > 0);
     // OCR may spell a word differently, but it may not leave one out.
     const lost = isScan
@@ -77,7 +82,14 @@ export function publicChanges(before: readonly Meeting[], after: readonly Meetin
           .union(was.intersection(new Set(droppedWords(listWords(textsOf(earlier)), listWords(textsOf(later))))))
       : gone;
     const staysCleared = later.some((meeting) => isCleared(meeting.record) || isNamedAsLeftOut(meeting));
+    const keepsText = textsOf(earlier).join() === textsOf(later).join();
+    const losesApproval =
+      keepsText &&
+      earlier.some((each, at) => isCleared(each.record) && later[at]?.record.review?.clearance === 'lapsed');
     return [
+      ...(losesApproval && !approvedForOtherWords.includes(id.slice(0, 8))
+        ? ['its approval lapses, although its text is the same']
+        : []),
       ...(appeared.size > 0 ? [`hidden words appear: ${[...appeared].join(' ')}`] : []),
       ...(lost.size > 0 ? [`public words disappear: ${[...lost].join(' ')}`] : []),
       ...(earlier.some(({ record }) => isCleared(record)) && !staysCleared ? ['its clearance is lost'] : []),

@@ -1,12 +1,12 @@
 // Shows what the public gets of a document, and what a person should know before approving it.
 import type { Command } from 'commander';
 import pc from 'picocolors';
+import { garbledPages } from '#extractors/privacy/closures/unchecked.ts';
 import type { Archive } from '#operations/archive/archive.ts';
-import { garbledPages } from '#pipeline/public/garbled.ts';
 import { publicMatches } from '#pipeline/public/undecided.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { undecidedDisputes } from '#schemas/dispute.ts';
-import type { PublicParagraph } from '#schemas/public-preview.ts';
+import { isChanged, type PublicParagraph, piecesOf } from '#schemas/public-preview.ts';
 import { archiveOf } from '../archive.ts';
 import { agrees } from '../intake/question.ts';
 import { canAsk } from '../ocr-models.ts';
@@ -14,32 +14,36 @@ import { type Settings, settingsOf } from '../settings.ts';
 import { notice, oneLine, print, printable, printJson } from '../terminal.ts';
 import { shownDigits } from '../views/report-view.ts';
 
-export async function printPreview(document: string, command: Command): Promise<void> {
+export async function printPreview(document: string, other: string | undefined, command: Command): Promise<void> {
   await using archive = await archiveOf(command);
   const { id } = await archive.run('corrections', { id: document });
-  const preview = await archive.run('publicPreview', { id });
+  const against = other && (await archive.run('corrections', { id: other })).id;
+  const preview = await archive.run('publicPreview', { id, against });
   if (settingsOf(command).json) return printJson(preview);
   if (preview.record === null) return print('The whole document is withheld from the public.');
+  if (against) return print(changesIn(preview.paragraphs).join('\n') || 'Their public words are the same.');
   for (const paragraph of preview.paragraphs) print(paragraphText(paragraph));
   if (preview.values.length > 0) print('\nAlso public:');
   for (const value of preview.values) print(`  ${oneLine(value, Infinity)}`);
   for (const line of (await warningsOn(archive, id, preview.remark)).warnings) notice(line);
 }
 
-/** New words are marked as in `git diff --word-diff`. */
-function paragraphText({ text, newWords = [] }: PublicParagraph): string {
-  const marked = newWords.reduceRight(
-    (all, { start, end }) => `${all.slice(0, start)}{+${all.slice(start, end)}+}${all.slice(end)}`,
-    text ?? '[withheld]',
-  );
-  return printable(marked);
+/** As in `git diff --word-diff`. */
+const marks = { same: ['', ''], added: ['{+', '+}'], removed: ['[-', '-]'] } as const;
+
+function paragraphText(paragraph: PublicParagraph): string {
+  const marked = piecesOf(paragraph).map(({ kind, text }) => marks[kind].join(text));
+  return printable(marked.join('') || '[withheld]');
 }
+
+const changesIn = (paragraphs: readonly PublicParagraph[]): string[] =>
+  paragraphs.filter(isChanged).map((paragraph) => `page ${paragraph.page}: ${paragraphText(paragraph)}`);
 
 const remarkText = (remark: string): string =>
   `${pc.yellow('warning')} The text outside the items is withheld, because it says: ${oneLine(remark, 200)}`;
 
 /**
- * Names what nobody has decided on, and what is new since an earlier approval. If there is any, it asks the user of a
+ * Names what nobody has decided on, and what has changed since an earlier approval. If there is any, it asks the user of a
  * terminal, and returns the revision that was agreed to.
  */
 export async function checkApproval(
@@ -51,10 +55,10 @@ export async function checkApproval(
   const { record: shown, paragraphs, remark } = await archive.run('publicPreview', { id });
   if (shown === null) return undefined;
   const { warnings, revision } = await warningsOn(archive, id, remark);
-  const changed = paragraphs.filter(({ newWords }) => newWords);
+  const changed = changesIn(paragraphs);
   const lines = [
-    ...(changed.length > 0 ? ['New since the last approval:'] : []),
-    ...changed.map((paragraph) => `  page ${paragraph.page}: ${paragraphText(paragraph)}`),
+    ...(changed.length > 0 ? ['Changed since the last approval:'] : []),
+    ...changed.map((line) => `  ${line}`),
     ...warnings,
   ];
   for (const line of lines) notice(line);

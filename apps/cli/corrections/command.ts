@@ -1,7 +1,7 @@
 // `minutebook corrections`: lists, makes and undoes corrections, and exports reviewed documents.
 
 import { type Command, Option } from 'commander';
-import { uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import { releasablePages } from '#extractors/privacy/closures/unchecked.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { archiveOf, runTask } from '../archive.ts';
 import { catalogueOption } from '../catalogue-access.ts';
@@ -162,8 +162,9 @@ export function addCorrections(program: Command): void {
     .action((id: string | undefined) => (id === undefined ? listRecurring(command) : listDisputes(id, command)));
   command
     .command('preview <id>')
-    .description('print all that the public gets of a document, and mark what is new since its approval')
-    .action((id: string) => printPreview(id, command));
+    .description('print all that the public gets of a document, and mark what has changed since its approval')
+    .option('--against <id>', 'print the paragraphs that differ from this version instead')
+    .action((id: string, { against }: { against?: string }) => printPreview(id, against, command));
   command
     .command('suggest-masks <id>')
     .description('list the contact details and the people to protect that the public can read')
@@ -199,7 +200,7 @@ export function addCorrections(program: Command): void {
     .description('let the public see pages that were not checked for hidden words (default: all of them)')
     .action(async (id: string, named: string[]) => {
       const pages =
-        named.length > 0 ? named.map(Number) : uncheckedPages((await runTask(command, 'corrections', { id })).record);
+        named.length > 0 ? named.map(Number) : releasablePages((await runTask(command, 'corrections', { id })).record);
       if (pages.length === 0)
         throw new MinutebookError('bad_args', 'No page of this meeting is withheld as unchecked.');
       await save(

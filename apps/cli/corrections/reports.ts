@@ -99,11 +99,11 @@ export function statusText(record: MinutesRecord): string {
   const pages = uncheckedPages(record);
   const unchecked =
     pages.length > 0
-      ? `. Withheld until \`corrections release\`, as not checked for blacked-out words: page ${pages.join(', ')}`
+      ? `. Withheld until \`corrections release\`, as not checked for hidden words: page ${pages.join(', ')}`
       : '';
   const where = newText.length > 0 ? ` on page ${[...new Set(newText.map(({ page }) => page))].join(', ')}` : '';
   if (clearance === 'lapsed')
-    return `${status}, and no longer cleared for publication because more text has become public${where}${unchecked}`;
+    return `${status}, and no longer cleared for publication because its public words have changed${where}${unchecked}`;
   return `${status}${clearance ? ', and cleared for publication' : ''}${unchecked}`;
 }
 

@@ -53,8 +53,8 @@ export function inheritanceLines({ id, name, added: all, ofFile, hasLapsed }: In
   if (approvals.length > 0)
     lines.push(
       hasLapsed
-        ? `${pc.yellow('warning')} The approval of an earlier version has lapsed for ${document}, because it has new words. To see and approve them, run \`minutebook corrections clear ${short}\`.`
-        : `${document} has the approval of an earlier version, which holds unless the public would get a new word.`,
+        ? `${pc.yellow('warning')} The approval of an earlier version has lapsed for ${document}, because its words have changed. To see and approve them, run \`minutebook corrections clear ${short}\`.`
+        : `${document} has the approval of an earlier version, whose public words are the same.`,
     );
   if (all.some(isAttachmentHold))
     lines.push(

@@ -1,6 +1,7 @@
 // A record into a page of readable text, as one would tell a colleague what the paper says.
 
 import pc from 'picocolors';
+import { asAnswered } from '#extractors/privacy/closures/unchecked.ts';
 import { isCleared } from '#pipeline/public/clearance.ts';
 import { standingOf } from '#pipeline/public/standing.ts';
 import { transcriptionNote } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
@@ -20,7 +21,7 @@ import { type Hold, withholdingOf } from './withheld-view.ts';
 
 /** The whole record; text of the PDF is made safe for a terminal on the way. */
 export function recordText(record: MinutesRecord, hold: Hold | null = null, publication?: DocumentAnswer): string {
-  const { withoutWording = record } = publication ?? {};
+  const { withoutWording = asAnswered(record, publication?.answer) } = publication ?? {};
   const { document, items } = withholdingOf(withoutWording, hold);
   const { reason } = standingOf(publication ?? {}, { isApproved: isCleared(record) });
   return [

@@ -24,7 +24,7 @@ const explanations: Record<Reason | Hold, string> = {
 };
 
 const uncheckedText = (pages: readonly number[]): string =>
-  `page ${pages.join(', ')} could not be checked for blacked-out words`;
+  `page ${pages.join(', ')} could not be checked for hidden words`;
 
 interface Withholding {
   /** Why the whole document is withheld, or null if it is not. */

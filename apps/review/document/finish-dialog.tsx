@@ -65,7 +65,7 @@ export function FinishDialog({ onClose }: { onClose(): void }): ReactNode {
 
 function PublicationQuestion({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(finishMessages);
-  const { record, facts, cursor, setTab, setPreviewOpen } = useWorkspace();
+  const { effective: record, facts, cursor, setTab, setPreviewOpen } = useWorkspace();
   const { closures = [] } = record;
   const isWithheld = reasonToWithhold(record, closures) !== null;
   const withheld = unpublishedItems(record, closures).size;

@@ -1,8 +1,11 @@
 // Shows a reviewer the document as the public gets it: its text, and the pages of its PDF.
 import { type UseQueryResult, useQuery } from '@tanstack/react-query';
 import { Fragment, type ReactNode, useState } from 'react';
-import type { PublicPreview as Preview, PublicParagraph } from '#schemas/public-preview.ts';
+import { isChanged, type PublicPreview as Preview, type PublicParagraph, piecesOf } from '#schemas/public-preview.ts';
+import type { MeetingVersions } from '#schemas/versions.ts';
 import { api } from '../frame/api.ts';
+import { catalogueQuery } from '../frame/catalogue.ts';
+import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { PublicPages } from '../publish/pdf-preview.tsx';
 import { Remark } from '../publish/remark.tsx';
@@ -16,25 +19,27 @@ import { useWorkspace } from './workspace.ts';
 
 type View = 'changes' | 'text' | 'pages';
 
-export function usePreview(): UseQueryResult<Preview> {
+/** `against` is the id of a version to compare it with. */
+export function usePreview(against = ''): UseQueryResult<Preview> {
   const { id, revision } = useWorkspace().state;
   return useQuery({
-    queryKey: ['public', id, revision],
-    queryFn: ({ signal }) => api<Preview>(`/v1/documents/${id}/public-view`, { signal }),
+    queryKey: ['public', id, revision, against],
+    queryFn: ({ signal }) =>
+      api<Preview>(`/v1/documents/${id}/public-view${against && `?against=${against}`}`, { signal }),
     gcTime: 0,
   });
 }
 
-export const changesIn = (preview?: Preview): PublicParagraph[] =>
-  preview?.paragraphs.filter(({ newWords }) => newWords) ?? [];
+export const changesIn = (preview?: Preview): PublicParagraph[] => preview?.paragraphs.filter(isChanged) ?? [];
 
 export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
   const t = useMessages(publishingMessages);
   const { preview } = useMessages(commandLabels);
   const { id, corrections } = useWorkspace().state;
-  const query = usePreview();
+  const [against, setAgainst] = useState('');
+  const query = usePreview(against);
   const changes = changesIn(query.data);
-  const views: View[] = changes.length > 0 ? ['changes', 'text', 'pages'] : ['text', 'pages'];
+  const views: View[] = against || changes.length > 0 ? ['changes', 'text', 'pages'] : ['text', 'pages'];
   const [chosen, setShown] = useState<View>();
   const shown = chosen ?? views[0];
   const { unchecked, outdated } = useMessages(privacyMessages);
@@ -49,15 +54,21 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
   };
   return (
     <Dialog title={preview} wide onClose={onClose}>
-      {query.data?.record && (
-        <div className="row public-views">
-          {views.map((view) => (
+      <div className="row public-views">
+        {query.data?.record &&
+          views.map((view) => (
             <Button key={view} aria-pressed={view === shown} onClick={() => setShown(view)}>
-              {t[view]}
+              {view === 'changes' && against ? t.differences : t[view]}
             </Button>
           ))}
-        </div>
-      )}
+        <VersionChoice
+          value={against}
+          onChange={(other) => {
+            setAgainst(other);
+            setShown(undefined);
+          }}
+        />
+      </div>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls */}
       <div className="public-preview" tabIndex={0}>
         <QueryState query={query}>
@@ -71,6 +82,7 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
                 ) : (
                   <Paragraphs list={shown === 'text' ? paragraphs : changes} />
                 )}
+                {shown === 'changes' && changes.length === 0 && <p className="muted">{t.same}</p>}
                 {shown === 'text' && values.length > 0 && (
                   <p className="notice">
                     <strong>{t.alsoPublic}</strong> {values.join(' · ')}
@@ -89,18 +101,38 @@ export function PublicPreview({ onClose }: { onClose(): void }): ReactNode {
 
 export function Paragraphs({ list }: { readonly list: readonly PublicParagraph[] }): ReactNode {
   const t = useMessages(publishingMessages);
-  return Array.from(list.entries(), ([position, { text, isHeading, newWords = [] }]) => {
-    const Tag = isHeading ? 'h3' : 'p';
+  return Array.from(list.entries(), ([position, paragraph]) => {
+    const Tag = paragraph.isHeading ? 'h3' : 'p';
     return (
-      <Tag key={position} className={text === null ? 'muted' : undefined}>
-        {newWords.map(({ start, end }, at) => (
-          <Fragment key={start}>
-            {text?.slice(newWords[at - 1]?.end, start)}
-            <mark>{text?.slice(start, end)}</mark>
-          </Fragment>
-        ))}
-        {text?.slice(newWords.at(-1)?.end) ?? `[${t.withheld}]`}
+      <Tag key={position} className={paragraph.text === null ? 'muted' : undefined}>
+        {paragraph.text === null && `[${t.withheld}]`}
+        {Array.from(piecesOf(paragraph).entries(), ([at, { kind, text }]) => {
+          const Piece = pieceTags[kind];
+          return <Piece key={at}>{text}</Piece>;
+        })}
       </Tag>
     );
   });
+}
+
+const pieceTags = { same: Fragment, added: 'mark', removed: 'del' } as const;
+
+function VersionChoice({ value, onChange }: { readonly value: string; onChange(id: string): void }): ReactNode {
+  const [t, format, { id }] = [useMessages(publishingMessages), useFormat(), useWorkspace().state];
+  const { data } = useQuery(catalogueQuery<MeetingVersions>('/v1/versions', { id }));
+  const others = data?.versions.filter((version) => version.id !== id) ?? [];
+  if (others.length === 0) return null;
+  return (
+    <label>
+      {t.compare}{' '}
+      <select value={value} onChange={({ target }) => onChange(target.value)}>
+        <option value="">{t.noVersion}</option>
+        {others.map(({ id: other, path, arrived }) => (
+          <option key={other} value={other}>
+            {[path, arrived && format.dateTime(arrived)].filter(Boolean).join(' · ')}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
 }

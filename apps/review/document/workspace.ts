@@ -1,6 +1,7 @@
 // The state that the parts of the document page share.
 
 import { createContext, type RefObject, use, useMemo, useRef, useState } from 'react';
+import { asAnswered } from '#extractors/privacy/closures/unchecked.ts';
 import { type Reason, withheldItems } from '#extractors/privacy/closures/withheld.ts';
 import { isCleared } from '#pipeline/public/clearance.ts';
 import { type Standing, standingOf } from '#pipeline/public/standing.ts';
@@ -96,7 +97,7 @@ export function useWorkspaceState(state: CorrectionState): Workspace {
   const contacts = useMaskSuggestions(state);
   const isConfirmed = useSeries(state.id)?.confirmed ?? false;
   const { answer = null, isTakenDown, withoutWording } = usePublicationAnswer(state) ?? {};
-  const effective = withoutWording ?? record;
+  const effective = useMemo(() => withoutWording ?? asAnswered(record, answer), [withoutWording, record, answer]);
   const facts = useMemo(() => {
     const found = withAccessOf(withoutWording, factsOf(state.record));
     const listed = canReview

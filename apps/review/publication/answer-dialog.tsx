@@ -23,10 +23,12 @@ interface AnswerProps {
 /** Ids in one request, which keep it below the server's limit on a body. */
 const idsPerRequest = 500;
 
-/** Returns the papers that are linked to these files, but did not get the answer. */
+/** Returns the files that did not get the answer: the papers of these documents, or those with a narrower restriction. */
 async function saveAnswer(files: AnswerProps['files'], answer: AnswerChange | undefined): Promise<string[]> {
-  const save = async (chosen: AnswerRequest): Promise<string[]> =>
-    (await api<AnswerReport>('/v1/publication-answers', { body: { answer, ...chosen } })).papersWithOtherAnswer ?? [];
+  const save = async (chosen: AnswerRequest): Promise<string[]> => {
+    const report = await api<AnswerReport>('/v1/publication-answers', { body: { answer, ...chosen } });
+    return report.stillRestricted?.flatMap((each) => each.files) ?? report.papersWithOtherAnswer ?? [];
+  };
   if ('answered' in files) return save({ answered: files.answered });
   const papers: string[] = [];
   for (let start = 0; start < files.length; start += idsPerRequest)
@@ -45,6 +47,14 @@ export function AnswerDialog({ files, areNew, onClose }: AnswerProps): ReactNode
     onSettled: () => void client.invalidateQueries(),
     onSuccess: (left) => (left.length > 0 ? setPapers(left) : onClose(true)),
   });
+  if (papers.length > 0 && 'answered' in files && answer !== 'needs-approval')
+    return (
+      <Dialog key="restricted" title={t.saved} onClose={() => onClose(true)}>
+        <p role="alert" className="notice warning">
+          {t.stillRestricted(papers.length)} {t.single}
+        </p>
+      </Dialog>
+    );
   if (papers.length > 0)
     return (
       <Dialog key="papers" title={t.saved} onClose={() => onClose(true)}>

@@ -47,6 +47,8 @@ export const messages = defineMessages({
     saved: 'The answer is saved',
     papersLeft: (count: number) =>
       `${counted(count, 'paper that is', 'papers that are')} linked to these minutes did not get the answer, and may still be public.`,
+    stillRestricted: (count: number) =>
+      `${counted(count, 'file stays', 'files stay')} restricted, as part of a restricted subfolder or body, or withdrawn.`,
     answerPapers: 'Give the papers the same answer',
     leavePapers: 'Leave the papers unchanged',
     stricter: 'This file keeps the stricter answer that you gave earlier. You can change that under Publish. ',
@@ -95,6 +97,8 @@ export const messages = defineMessages({
     saved: 'Svaret er gemt',
     papersLeft: (count) =>
       `Materialet til disse referater (${counted(count, 'fil', 'filer')}) fik ikke svaret og kan stadig være offentligt.`,
+    stillRestricted: (count) =>
+      `${counted(count, 'fil', 'filer')} er stadig begrænset som del af en begrænset undermappe eller et organ, eller trukket tilbage.`,
     answerPapers: 'Giv materialet samme svar',
     leavePapers: 'Lad materialet være uændret',
     stricter: 'Filen beholder det strengere svar, du tidligere har givet. Du kan ændre det under Udgiv. ',

@@ -32,7 +32,7 @@ export const messages = defineMessages({
     superseded: 'Another version of the meeting counts instead',
     replaced: 'Another version of the meeting counts instead.',
     takenDown: 'Its publisher has taken it down. If you approve it, it is public again.',
-    lapsed: 'The approval has lapsed, because there is new text.',
+    lapsed: 'The approval has lapsed, because the text has changed.',
     reasons: byCode({
       'closed-item': 'Marked as closed.',
       'closed-session': 'Taken after the public was excluded.',
@@ -167,7 +167,7 @@ export const messages = defineMessages({
     superseded: 'En anden udgave af mødet gælder i stedet',
     replaced: 'En anden version af mødet gælder i stedet.',
     takenDown: 'Udgiveren har fjernet dokumentet. Hvis du frigiver det, bliver det offentligt igen.',
-    lapsed: 'Frigivelsen er bortfaldet, fordi der er ny tekst.',
+    lapsed: 'Frigivelsen er bortfaldet, fordi teksten er ændret.',
     reasons: {
       'closed-item': 'Markeret som lukket.',
       'closed-session': 'Behandlet for lukkede døre.',

@@ -1,7 +1,7 @@
 import { correctionRequest, correctionState, suggestionList } from '#schemas/edits/correction.ts';
 import { maskSuggestionList } from '#schemas/edits/masks.ts';
 import { goldRecord } from '#schemas/learning/gold.ts';
-import { publicPreview } from '#schemas/public-preview.ts';
+import { previewQuery, publicPreview } from '#schemas/public-preview.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
 import { HttpError } from '../http-errors.ts';
@@ -84,12 +84,13 @@ export function addCorrections(app: App, context: ServerContext): void {
       schema: {
         summary: 'What the public sees of a document, and what is withheld',
         params: documentPath,
+        querystring: previewQuery,
         response: { 200: publicPreview, ...errorResponses },
       },
     },
-    async ({ params }) => {
+    async ({ params, query }) => {
       await requireRecord(context, params.id);
-      return archive.run('publicPreview', params);
+      return archive.run('publicPreview', { ...params, ...query });
     },
   );
   app.get(

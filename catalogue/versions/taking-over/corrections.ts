@@ -164,7 +164,7 @@ const approves = (change: Change): change is Extract<Change, { op: 'clear' | 're
 export const approvalsIn = (log: readonly LoggedCorrection[]): LoggedCorrection[] =>
   log.filter(({ changes }) => changes.some(approves));
 
-/** It covers the words that were approved, so it lapses by itself if the target has more. A scan shows more than words. */
+/** It covers the words that were approved, so it lapses by itself if the target has others. A scan shows more than words. */
 async function carriedApproval(
   target: Meeting,
   earlier: readonly Meeting[],

@@ -4,12 +4,12 @@ import { type DateEvidence, dateEvidenceOf, masksDate } from '#catalogue/links/d
 import { passageRows } from '#catalogue/rows/passage-rows.ts';
 import { withDate } from '#exports/selection/dates.ts';
 import { type Filter, matches } from '#exports/selection/filter.ts';
+import { garbledPages, uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
 import { type PublicDocument, publicDocumentOf } from '#pipeline/public/document.ts';
-import { garbledPages } from '#pipeline/public/garbled.ts';
 import type { Omission } from '#pipeline/public/left-out.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { publicMatches } from '#pipeline/public/undecided.ts';
-import { readPublicView } from '#pipeline/public/view.ts';
+import { readPublicView, sourceOf } from '#pipeline/public/view.ts';
 import { type RecordRef, readRecord } from '#pipeline/store/records/repository.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { isPaperKind, shownAs } from '#schemas/papers.ts';
@@ -131,7 +131,7 @@ async function judgeRecord(
     reviewed,
     dating: evidence ? { ...evidence, record: shown } : undefined,
     undecided: publicMatches(view.withoutWording?.() ?? record),
-    garbled: garbledPages(record),
+    garbled: garbledPages(record).filter((page) => !uncheckedPages(sourceOf(view, record)).includes(page)),
     digest: document.digest,
     content: {
       ...content,

@@ -1,7 +1,7 @@
 import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
 import type { Publication } from '#extractors/assemble/facts.ts';
 import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
-import { correctionLog } from './log.ts';
+import { correctionLog, isCarried } from './log.ts';
 import { masksOf } from './masks.ts';
 
 export function withPublication(
@@ -17,10 +17,11 @@ export function withPublication(
     plainReviews: [],
   };
   const { clearances } = publication;
-  for (const { number, changes } of log)
+  for (const { number, changes, inherited } of log)
     for (const change of changes) {
       if (change.op === 'review' && change.clear === false) publication.plainReviews.push(number);
-      else if (change.op === 'clear' || change.op === 'review') clearances.push(change);
+      else if (change.op === 'clear' || change.op === 'review')
+        clearances.push({ ...change, isCarried: isCarried({ inherited }) });
       if (change.op === 'release') publication.released.push(change.page);
     }
   const isEmpty = Object.values(publication).every((list) => list.length === 0);

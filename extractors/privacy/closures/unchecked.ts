@@ -1,14 +1,35 @@
-// Decides what is withheld because a scan was not checked for blacked-out words. The review app uses this module too.
+// Decides what is withheld because a page was not checked for hidden words. The review app uses this module too.
 import type { Closure } from '#schemas/closure.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { type Reason, withheldItems } from './withheld.ts';
 
-/** The numbers of the pages that were neither checked nor released by a reviewer. */
-export function uncheckedPages({ extraction, review }: Pick<MinutesRecord, 'extraction' | 'review'>): number[] {
-  return extraction.pages.flatMap(({ number, unchecked }) =>
-    unchecked && !review?.releasedPages?.includes(number) ? number : [],
+type Paged = Pick<MinutesRecord, 'extraction' | 'review' | 'issues'> & { readonly goesByWording?: true };
+
+/** For the public view alone. The answer of a file is no part of its stored record. */
+export const asAnswered = <Record extends Paged>(record: Record, answer?: PublicationAnswer | null): Record =>
+  answer === 'by-wording' ? { ...record, goesByWording: true } : record;
+
+/** Those with garbled words, among which a mask or a closure may be missed, unless a reviewer has released them. */
+export function garbledPages({ issues, extraction, review }: Paged): number[] {
+  const paths = new Set(issues.flatMap(({ path }) => (path.endsWith('/garbled') ? path : [])));
+  return extraction.pages.flatMap(({ number }, i) =>
+    paths.has(`/extraction/pages/${i}/garbled`) && !review?.releasedPages?.includes(number) ? number : [],
   );
 }
+
+/** The numbers of the pages that were neither checked nor released by a reviewer. */
+export function uncheckedPages(record: Paged): number[] {
+  const { extraction, review, goesByWording } = record;
+  const hasMask = review?.masks?.some(({ underMarker }) => !underMarker) || review?.maskedQuotes?.length;
+  const garbled = hasMask || goesByWording ? garbledPages(record) : [];
+  return extraction.pages.flatMap(({ number, unchecked }) =>
+    (unchecked && !review?.releasedPages?.includes(number)) || garbled.includes(number) ? number : [],
+  );
+}
+
+/** Those that are unchecked under any answer. */
+export const releasablePages = (record: Paged): number[] => uncheckedPages(asAnswered(record, 'by-wording'));
 
 /** True if the header or attendance is on such a page, because facts on every page may repeat their names. */
 export function isUncheckedDocument(record: MinutesRecord): boolean {

@@ -13,7 +13,7 @@ export interface Match extends Span {
   readonly reason?: DoubtfulMatch['reason'] | undefined;
   /** Until a reviewer decides. */
   readonly isHidden: boolean;
-  /** It names someone else more likely than not. */
+  /** Unless the text gives the full name, it names someone else more likely than not. */
   readonly isRemote?: boolean;
 }
 
@@ -188,9 +188,22 @@ function partialMatch(source: WordedText, index: number, name: PersonName): Matc
   const surname = source.words[first];
   const hasGivenName = before && surname && isGivenName(before, surname, source, language);
   const other = hasGivenName ? before : isOtherName(after, source, language) ? after : undefined;
+  const end = source.words[index]?.end ?? 0;
+  if (surname && other && other === after && source.text[end] === ',' && !isInvertedName(source, surname, other))
+    return { start: surname.start, end, reason: 'partial-name', isHidden: true, isRemote: true };
   const start = Math.min(surname?.start ?? 0, other?.start ?? Infinity);
-  const end = Math.max(source.words[index]?.end ?? 0, other?.end ?? 0);
-  return { start, end, reason: 'partial-name', isHidden: !other, isRemote: !!other };
+  return { start, end: Math.max(end, other?.end ?? 0), reason: 'partial-name', isHidden: !other, isRemote: !!other };
+}
+
+/** "Cole, Reed" may be two surnames. It is one person if the text has "Reed Cole", or lists it as an entry by itself. */
+function isInvertedName(source: WordedText, surname: NameWord, other: NameWord): boolean {
+  const { text, words } = source;
+  const places = words.flatMap(({ key, isCapitalised }, at) => (isCapitalised && key === other.key ? at : []));
+  if (places.some((at) => neighbour(source, at, 1)?.key === surname.key)) return true;
+  if (places.some((at) => neighbour(source, at, -1) && !neighbour(source, at, 1))) return false;
+  const { end } = runFrom(source, words.indexOf(other), 1, /^ $/u).at(-1) ?? other;
+  const [before, after] = [text.slice(Math.max(0, surname.start - 2), surname.start), text.slice(end, end + 2)];
+  return after.startsWith(';') || (/(?:^|[\n\f\t;–]) ?$/u.test(before) && /^ ?(?:[(–\t\n\f]|$)/u.test(after));
 }
 
 /** Whether an e-mail address has the whole name, the surname, or neither. */

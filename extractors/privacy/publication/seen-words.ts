@@ -1,12 +1,12 @@
-// Lists the words that a clearance covers, and finds those that have become public since.
+// Lists the words that a clearance covers, and finds those that have become public or are gone since.
 
 import { hull, indexAfter, overlapIndex } from '#extractors/annotations/spans.ts';
 import { signalOf } from '#extractors/languages/closures/signals.ts';
 import { watermarkStatus } from '#extractors/languages/watermark-status.ts';
 import { pdfPageOf } from '#extractors/layout/geometry/logical-pages.ts';
-import type { Layout } from '#extractors/layout/model.ts';
+import type { Layout, Line } from '#extractors/layout/model.ts';
 import type { Span } from '#extractors/text/span.ts';
-import { addedWords, type TextWord, wordsIn } from '#extractors/text/word-changes.ts';
+import { addedWords, followInOrder, type TextWord, wordsIn } from '#extractors/text/word-changes.ts';
 import { type Confirmable, type Confirmer, confirmerOf, mainFields } from '#schemas/confirmation.ts';
 import type { SeenPage } from '#schemas/edits/clearance.ts';
 import type { Evidence } from '#schemas/evidence.ts';
@@ -101,6 +101,37 @@ export function newlyPublic(
   return runs.filter((run) => run.length > 0).map(hull);
 }
 
+/**
+ * Whether another version has the public words that were `seen`, in their order, whether or not it hides them. A lost or
+ * moved "not" changes a text as much as a new word does.
+ */
+export function hasAllWords(seen: readonly SeenPage[], layout: Layout): boolean {
+  const running = new Set(runningLines(layout).flatMap(({ text }) => wordsIn(text).map(({ key }) => key)));
+  const pageCount = Math.max(seen.length, layout.pages.length);
+  const approved = seen.flatMap(({ words }) => {
+    const own = words.split(' ').map((word) => storedWord(word, 0));
+    // The pages may break elsewhere, and each is stored with its running lines last.
+    const end = own.findLastIndex(({ key }) => !running.has(key) && !(Number(key) <= pageCount)) + 1;
+    return own.slice(0, end).flatMap((word) => (word.exposure === exposure.public ? word.key : []));
+  });
+  const printed = pagedWords(layout).sort((one, other) => one.page - other.page);
+  const runningAt = overlapIndex(runningLines(layout).map(({ words }) => hull(words)));
+  const keysOf = (words: readonly TextWord[]): string[] => words.map(({ key }) => key);
+  // Without the running lines, the halves of a word at the end of a page are neighbours.
+  return [printed, printed.filter((word) => runningAt(word).length === 0)].some((words) =>
+    followInOrder(approved, keysOf(words)),
+  );
+}
+
+const runningLines = ({ furniture }: Layout): Line[] =>
+  furniture.flatMap(({ kind, line }) => (kind === 'running-line' || kind === 'page-number' ? line : []));
+
+function pagedWords(layout: Layout): Omit<ExposedWord, 'exposure'>[] {
+  const lines = layout.lines.map(({ words }) => hull(words));
+  const pageAt = (offset: number): number => pdfPageOf(layout, layout.lines[indexAfter(lines, offset)]?.page ?? 1);
+  return wordsIn(layout.text).map((word) => ({ ...word, page: pageAt(word.start) }));
+}
+
 function addedOnPages<Word extends ExposedWord>(earlier: readonly SeenWord[], now: readonly Word[]): Word[] {
   const seenOn = Map.groupBy(earlier, ({ page }) => page);
   return [...Map.groupBy(now, ({ page }) => page)].flatMap(([page, words]) =>
@@ -119,18 +150,15 @@ function storedWord(word: string, page: number): SeenWord {
  */
 function runningOnClosedPages(words: readonly ExposedWord[], layout: Layout): (word: ExposedWord) => boolean {
   const closedPages = new Set(words.flatMap((word) => (word.exposure === exposure.closed ? word.page : [])));
-  const lines = layout.furniture.filter(({ kind }) => kind === 'running-line' || kind === 'page-number');
-  const runningAt = overlapIndex(lines.map(({ line }) => hull(line.words)));
+  const runningAt = overlapIndex(runningLines(layout).map(({ words }) => hull(words)));
   return (word) => word.exposure === exposure.outside && closedPages.has(word.page) && runningAt(word).length > 0;
 }
 
 /** One more page has one more number, and repeats the running header. */
 function repeatedOnPages(seen: readonly SeenPage[], layout: Layout): (word: ExposedWord) => boolean {
   const known = new Set(seen.flatMap(({ words }) => words.split(' ')));
-  const kindsAt = overlapIndex(layout.furniture.map(({ kind, line }) => ({ kind, ...hull(line.words) })));
-  return (word) =>
-    kindsAt(word).some(({ kind }) => kind === 'running-line' || kind === 'page-number') &&
-    (known.has(word.key) || Number(word.key) <= layout.pages.length);
+  const runningAt = overlapIndex(runningLines(layout).map(({ words }) => hull(words)));
+  return (word) => runningAt(word).length > 0 && (known.has(word.key) || Number(word.key) <= layout.pages.length);
 }
 
 interface HeaderFact {
@@ -171,18 +199,16 @@ function exposedWords(record: MinutesRecord, layout: Layout, header: Evidence[][
       (watermarkStatus(text, 'whole') || signalOf(text, record.language, 'title')?.bare),
   );
   const masksAt = overlapIndex([...(review?.masks ?? []), ...numbers, ...stamps.map(({ line }) => hull(line.words))]);
-  const lines = layout.lines.map(({ words }) => hull(words));
   const open = { ...record, items: items.filter(({ id }) => !withheld.has(id)) };
   const shown = openLinesOf(record, open, parts, closedRemarks(record, layout.text), layout).lines;
   const shownAt = overlapIndex(Array.from(shown, ({ words }) => hull(words)));
-  return wordsIn(layout.text).flatMap((word) => {
-    const page = pdfPageOf(layout, layout.lines[indexAfter(lines, word.start)]?.page ?? 1);
-    if (masksAt(word).length > 0 || unchecked.includes(page)) return [];
+  return pagedWords(layout).flatMap((word) => {
+    if (masksAt(word).length > 0 || unchecked.includes(word.page)) return [];
     // Running headers follow the last item in the text, but are shown on open pages whether or not that is closed.
-    const isInClosed = word.start < layout.bodyEnd && isClosed({ ...word, page });
+    const isInClosed = word.start < layout.bodyEnd && isClosed(word);
     const isInFact = factsAt(word).length > 0;
     if (isAllClosed || isInClosed || closedFilesAt(word).length > 0 || !(isInFact || shownAt(word).length > 0))
-      return { ...word, page, exposure: exposure.closed };
-    return { ...word, page, exposure: hasClosed && !isInFact ? exposure.outside : exposure.public };
+      return { ...word, exposure: exposure.closed };
+    return { ...word, exposure: hasClosed && !isInFact ? exposure.outside : exposure.public };
   });
 }

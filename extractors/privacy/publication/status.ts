@@ -7,10 +7,10 @@ import { evidenceOf } from '#extractors/layout/evidence.ts';
 import { comparePositions } from '#extractors/meetings/position.ts';
 import type { Issue } from '#schemas/codes.ts';
 import type { MinutesRecord, Review } from '#schemas/record.ts';
-import { uncheckedPages } from '../closures/unchecked.ts';
+import { releasablePages, uncheckedPages } from '../closures/unchecked.ts';
 import { markerIssues, markerMasks } from '../masks/marked-words.ts';
 import { clearancesInForce, staysUnpublished } from './clearance.ts';
-import { newlyPublic } from './seen-words.ts';
+import { hasAllWords, newlyPublic } from './seen-words.ts';
 
 const unreviewed: Review = { status: 'unreviewed', unanchored: [], openedItems: [], closedText: [], closedNames: [] };
 
@@ -39,9 +39,7 @@ export function withPublicationStatus(record: MinutesRecord, facts: MinutesFacts
   const before = record.review ?? unreviewed;
   const dismissals = dismissed.map(({ start, end }) => ({ role: 'mask', start, end }));
   const { pages } = record.extraction;
-  const releasedPages = pages.flatMap(({ number, unchecked }) =>
-    unchecked && released.includes(number) ? number : [],
-  );
+  const releasedPages = releasablePages(record).filter((number) => released.includes(number));
   const review: Review = {
     ...before,
     unanchored: [...before.unanchored, ...lost],
@@ -98,6 +96,7 @@ function clearanceOf(
   const holds = inForce.every(
     ({ unpublished }) => !unpublished || staysUnpublished(unpublished, record, layout, opened, range),
   );
-  if (!isComplete || !holds) return { clearance: 'lapsed' };
+  const losesWords = inForce.some((each) => each.isCarried && !hasAllWords(each.seen ?? [], layout));
+  if (!isComplete || !holds || losesWords) return { clearance: 'lapsed' };
   return wasCleared ? { clearance: 'cleared' } : {};
 }

@@ -3,9 +3,17 @@ import { randomUUID } from 'node:crypto';
 import PQueue from 'p-queue';
 import * as z from 'zod';
 import type { TaskContext } from '#operations/archive/context.ts';
+import { isStricter } from '#operations/updates/answers/nesting.ts';
 import { localAuthor } from '#pipeline/jobs/review/corrections/local.ts';
-import { type Answered, changeAnswer, lastRequest, readAnswers } from '#pipeline/store/edits/publication-answers.ts';
-import { noteEdit, noteEditOfMany } from '#pipeline/store/edits/recent.ts';
+import {
+  type Answered,
+  changeAnswer,
+  lastRequest,
+  readAnswer,
+  readAnswers,
+  type Signature,
+} from '#pipeline/store/edits/publication-answers.ts';
+import { maxNamedFiles, noteEdits } from '#pipeline/store/edits/recent.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import {
   type AnswerChange,
@@ -13,21 +21,23 @@ import {
   answerRequest,
   type PublicationAnswer,
 } from '#schemas/edits/publication-answer.ts';
+import type { Place } from '#schemas/updates.ts';
 import { defineTask, InputError } from '../task.ts';
+import { narrowerRestrictions } from './narrower.ts';
 import {
   allFiles,
   type FilesOfBody,
+  type FilesOfPlace,
   filesAnswered,
   filesFrom,
   filesOfBody,
   filesOfDocuments,
+  filesOfSource,
   papersOfFiles,
 } from './selected-files.ts';
 import { changeWithSources } from './sources.ts';
 
 const concurrentWrites = 16;
-/** For more files, a catalogue is quicker to list the store than to look each one up. */
-const maxNamedFiles = 20;
 
 export const answerPublication = defineTask({
   input: answerRequest.extend({ author: z.string().max(200).optional() }),
@@ -39,8 +49,9 @@ export const answerPublication = defineTask({
     const papersOf = (files: Iterable<string>): Promise<Set<string>> =>
       catalogue.read(false, (db) => papersOfFiles(db, new Set(files)));
     const bodyPapers = ofBody ? await papersOf(ofBody.files) : new Set<string>();
+    const places = paths.length > 0 ? await filesFrom(store, paths) : new Map<string, FilesOfPlace>();
     const selections = [
-      ...(paths.length > 0 ? [await filesFrom(store, paths)] : []),
+      ...(paths.length > 0 ? [new Set(places.values().flatMap(({ files }) => files))] : []),
       ...(documents.length > 0 ? [await filesOfDocuments(store, documents)] : []),
       ...(ofBody ? [bodyPapers.union(new Set(ofBody.files))] : []),
       ...(answered ? [await catalogue.read(false, (db) => filesAnswered(db, answered))] : []),
@@ -49,12 +60,18 @@ export const answerPublication = defineTask({
     const selected = others.reduce((both, each) => both.intersection(each), first);
     const skipped = selected.intersection(ofBody ? await leftAlone(store, answer, ofBody, bodyPapers) : new Set());
     const files = [...selected.difference(skipped)];
+    const isNamed = documents.length > 0 || (paths.length > 0 && places.values().every(({ isFile }) => isFile));
+    const opening = { files: new Set(files), places, isForBody: ofBody !== undefined };
+    const stillRestricted =
+      answer && answer !== 'undo' && !isNamed ? await narrowerRestrictions(store, { ...opening, answer }) : [];
+    const kept = new Set(stillRestricted.flatMap((each) => each.files));
+    const scope = isNamed ? 'documents' : ofBody ? 'body' : 'folder';
     const { results, sources, lifted } = answer
       ? await changeWithSources(
           store,
-          { answer, paths, documents, answered, ofBody: ofBody && ownFiles(ofBody) },
+          { answer, paths, documents, answered, ofBody: ofBody && ownFiles(ofBody).difference(kept), kept },
           files,
-          () => change(context, files, answer, localAuthor(author)),
+          () => change(context, files, { answer, author: localAuthor(author), scope, kept }),
         )
       : { results: await unchanged(context, files), sources: [], lifted: [] };
     const count = (wanted?: PublicationAnswer): number => results.filter(({ after }) => after === wanted).length;
@@ -72,6 +89,7 @@ export const answerPublication = defineTask({
       unanswered: count(),
       ...(linkedPapers > 0 && { linkedPapers }),
       sharedWithOtherBodies: [...skipped.difference(bodyPapers)],
+      ...(kept.size > 0 && { stillRestricted }),
       ...(sources.length > 0 && { sources }),
       ...(lifted.length > 0 && { lifted }),
       ...(papers.length > 0 && { papersWithOtherAnswer: papers }),
@@ -122,26 +140,39 @@ async function unchanged({ store }: TaskContext, files: readonly string[]): Prom
   return files.map((file) => ({ before: answers.get(file), after: answers.get(file) }));
 }
 
+/** Gives the stored files of a source its answer, if that is stricter than theirs. An update skips unchanged files. */
+export async function restrictFilesOf(context: TaskContext, source: Place, answer: PublicationAnswer): Promise<void> {
+  const { store } = context;
+  const [answers, own] = [await readAnswers(store), await filesOfSource(store, source)];
+  const files = [...own].filter((file) => isStricter(answer, answers.get(file)));
+  await change(context, files, { answer, author: localAuthor(undefined), scope: 'folder', kept: new Set() });
+}
+
+interface Change extends Pick<Signature, 'scope'> {
+  readonly answer: AnswerChange;
+  readonly author: string;
+  /** Their own answer is repeated, so that undoing the request does not take it away. */
+  readonly kept: ReadonlySet<string>;
+}
+
 async function change(
   { store, catalogue }: TaskContext,
   files: readonly string[],
-  answer: AnswerChange,
-  author: string,
+  { answer, author, scope, kept }: Change,
 ): Promise<Answered[]> {
   const writes = new PQueue({ concurrency: concurrentWrites });
   const request = randomUUID();
+  const write = async (file: string): Promise<Answered> =>
+    kept.has(file)
+      ? changeAnswer(store, file, (await readAnswer(store, file)) ?? 'none', author, { request, scope: 'folder' })
+      : changeAnswer(store, file, answer, author, { request, scope });
   try {
-    return await writes.addAll(files.map((file) => () => changeAnswer(store, file, answer, author, request)));
+    return await writes.addAll(files.map((file) => () => write(file)));
   } finally {
     writes.clear();
     await writes.onIdle();
-    if (files.length > maxNamedFiles) {
-      await noteEditOfMany(store);
-      catalogue.allChanged();
-    } else
-      for (const file of files) {
-        await noteEdit(store, file);
-        catalogue.changed(file);
-      }
+    await noteEdits(store, files);
+    if (files.length > maxNamedFiles) catalogue.allChanged();
+    else for (const file of files) catalogue.changed(file);
   }
 }

@@ -1,12 +1,12 @@
 // Says what is withheld of one document, and why.
 import * as z from 'zod';
 import { takenDownIds } from '#catalogue/protection/taken-down.ts';
+import { garbledPages } from '#extractors/privacy/closures/unchecked.ts';
 import { withheldForRemark } from '#extractors/privacy/publication/closed-remarks.ts';
 import { readCorrections } from '#pipeline/jobs/review/corrections/state.ts';
-import { garbledPages } from '#pipeline/public/garbled.ts';
 import { recordedObstacle } from '#pipeline/public/obstacles.ts';
 import { publicMatches } from '#pipeline/public/undecided.ts';
-import { readWithheldParts } from '#pipeline/public/view.ts';
+import { readWithheldParts, sourceOf } from '#pipeline/public/view.ts';
 import { withoutWording } from '#pipeline/public/wording.ts';
 import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
@@ -57,8 +57,9 @@ export async function publicationDetails(store: Store, id: string): Promise<With
   const { record: stored, revision, corrections: all } = state;
   const obstacle = recordedObstacle(stored);
   const version = document.record?.version ?? '';
-  const { withheld, withoutWording, fullText } = await readWithheldParts(store, stored, version);
-  const record = withoutWording?.() ?? stored;
+  const view = await readWithheldParts(store, stored, version);
+  const { withheld, withoutWording, fullText } = view;
+  const record = sourceOf(view, stored);
   const { review, closures = [], items } = record;
   const corrections = withoutWording ? all.filter(({ number }) => review?.lostMasks?.includes(number)) : all;
   const hasLapsed = !withoutWording && review?.clearance === 'lapsed';

@@ -6,10 +6,14 @@ import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { currentBodyId } from '#catalogue/current-ids.ts';
 import { paperKinds } from '#catalogue/links/papers/documents.ts';
 import { bodiesMatching } from '#exports/selection/filter.ts';
+import { readSources } from '#operations/updates/answers/migration.ts';
+import { filesOfSources, isFrom } from '#operations/updates/sources.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { findDocument, listDocuments } from '#pipeline/store/records/repository.ts';
 import { runEvents } from '#pipeline/store/records/run-log.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Place } from '#schemas/updates.ts';
+import { earlierDownloads, keyOf } from '#sources/earlier-downloads.ts';
 
 export async function allFiles(store: Store): Promise<Set<string>> {
   return new Set(await Array.fromAsync(listDocuments(store), ({ fileId }) => fileId));
@@ -24,6 +28,23 @@ export async function filesOfDocuments(store: Store, ids: readonly string[]): Pr
     files.add(document.fileId);
   }
   return files;
+}
+
+/** Several sources may list pages of one site, so a host tells its source only if it has no other. */
+export async function filesOfSource(store: Store, source: Place): Promise<Set<string>> {
+  const found = await filesOfSources(store, [source]);
+  const stored = await allFiles(store);
+  if (source.kind !== 'address') return stored.intersection(new Set(found.map(({ id }) => id)));
+  const { sources } = await readSources(store);
+  const isOnly = sources.filter((each) => isFrom(each, source.place)).length === 1;
+  const downloads = [...(await earlierDownloads(store)).values()].filter(({ starts }) =>
+    starts.has(keyOf(source.place)),
+  );
+  const own = [
+    ...downloads.flatMap(({ files }) => files),
+    ...found.filter((file) => isOnly && isFrom(source, file.path)),
+  ];
+  return stored.intersection(new Set(own.map(({ id }) => id)));
 }
 
 export function filesAnswered(db: DatabaseSync, answer: string): Set<string> {
@@ -47,8 +68,13 @@ interface Imported {
   readonly relative: string;
 }
 
-/** A place is a folder, ZIP file or file. */
-export async function filesFrom(store: Store, places: readonly string[]): Promise<Set<string>> {
+export interface FilesOfPlace {
+  readonly files: Set<string>;
+  readonly isFile: boolean;
+}
+
+/** By place, which is a folder, ZIP file or file. */
+export async function filesFrom(store: Store, places: readonly string[]): Promise<Map<string, FilesOfPlace>> {
   const imported: Imported[] = [];
   for await (const event of runEvents(store)) {
     const last = imported.at(-1);
@@ -65,8 +91,16 @@ export async function filesFrom(store: Store, places: readonly string[]): Promis
       relative: asFolder(event.relative ?? event.name),
     });
   }
-  const found = places.flatMap((place) => importedFrom(imported, place).map(({ id }) => id));
-  return new Set(found).intersection(await allFiles(store));
+  const stored = await allFiles(store);
+  return new Map(
+    places.map((place) => {
+      const found = importedFrom(imported, place);
+      const isFile = found.every(({ named }) =>
+        named.endsWith(`${path.sep}${path.basename(place)}${path.sep}`.normalize()),
+      );
+      return [place, { files: new Set(found.map(({ id }) => id)).intersection(stored), isFile }];
+    }),
+  );
 }
 
 /** Only if nothing was imported from there, the name is looked for in the deliveries. It must mean one folder. */

@@ -19,12 +19,14 @@ interface Request extends Pick<AnswerRequest, 'answered'> {
   readonly documents: readonly string[];
   /** The files of the selected body, without its papers. */
   readonly ofBody: ReadonlySet<string> | undefined;
+  /** The files that keep a narrower restriction. */
+  readonly kept: ReadonlySet<string>;
 }
 
 /** `change` gives `files` their answer. A restriction reaches the sources first, in case the process is killed. */
 export async function changeWithSources(
   store: Store,
-  { answer, paths, documents, answered, ofBody }: Request,
+  { answer, paths, documents, answered, ofBody, kept }: Request,
   files: readonly string[],
   change: () => Promise<Answered[]>,
 ): Promise<{ results: Answered[]; sources: NonNullable<AnswerReport['sources']>; lifted: string[] }> {
@@ -46,7 +48,7 @@ export async function changeWithSources(
     }
     concerned.push(...(await waitForFiles(store, all, answers)).map(({ id }) => id));
   } else if (answer === 'already-public' && !answered)
-    lifted = await liftRestrictions(store, sourcesInside(all, folders));
+    lifted = await liftRestrictions(store, sourcesInside(all, folders), folders ?? [], kept);
   else if (answer === 'undo') {
     const again = results.flatMap(({ before, after }) => (isStricter(after, before) ? (after ?? 'none') : []));
     if (again.length > 0) concerned.push(...(await restrictFolders(store, selected, folders, strictestOf(...again))));

@@ -18,6 +18,7 @@ import { publicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { Place, SourcePreview } from '#schemas/updates.ts';
 import { isWebAddress } from '#sources/web/address.ts';
 import { findDocuments } from '../process/find-documents.ts';
+import { restrictFilesOf } from '../publication/answer.ts';
 import { defineTask, parseInput } from '../task.ts';
 
 const input = sourceFilters.extend({ place: z.string(), allowPrivateAddresses: z.boolean().default(false) });
@@ -109,8 +110,11 @@ export const addSource = defineTask({
     if (answer)
       for (const inner of sourcesInside(sources, [source.place])) await restrictSource(store, inner.id, answer);
     const own = answer ?? earlier?.answer ?? defaultAnswer();
-    if (await rememberPlace(store, { ...source, answer: own, options }))
-      return { id, place: source.place, answer: own ?? null };
-    throw new MinutebookError('store_unavailable', 'The store is read-only.');
+    const remembered = await rememberPlace(store, { ...source, answer: own, options });
+    if (!remembered) throw new MinutebookError('store_unavailable', 'The store is read-only.');
+    // A new address has brought no files, and a sheet may have a thousand of them.
+    const mayHaveFiles = source.kind !== 'address' || sources.some((each) => each.id === id);
+    if (answer && answer !== 'already-public' && mayHaveFiles) await restrictFilesOf(context, remembered, answer);
+    return { id, place: source.place, answer: own ?? null };
   },
 });

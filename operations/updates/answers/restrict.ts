@@ -66,9 +66,21 @@ export async function restrictFolders(
   return added;
 }
 
-/** For sources whose files are now all public. Returns the places that had a restriction. */
-export async function liftRestrictions(store: Store, sources: readonly Place[]): Promise<string[]> {
-  const restricted = sources.filter((source) => isSubfolder(source) || source.waitsFor);
+/**
+ * For sources whose files are now public, apart from the `kept` ones. A subfolder must be one of the `named`. Returns
+ * the places that had a restriction.
+ */
+export async function liftRestrictions(
+  store: Store,
+  sources: readonly Place[],
+  named: readonly string[],
+  kept: ReadonlySet<string>,
+): Promise<string[]> {
+  const restricted = sources.filter(({ place, ...source }) =>
+    source.kind === 'subfolder'
+      ? named.some((folder) => resolved(folder) === place)
+      : source.waitsFor?.every((id) => !kept.has(id)),
+  );
   for (const source of restricted)
     if (isSubfolder(source)) await forgetPlace(store, source.id);
     else await changePlace(store, source.id, ({ waitsFor: _, ...place }) => place);

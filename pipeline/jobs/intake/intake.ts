@@ -42,7 +42,10 @@ export interface Receipt {
 }
 
 interface AcceptOptions
-  extends Pick<RegisterOptions, 'aid' | 'answer' | 'onStricterAnswer' | 'inOrder' | 'onReplacement' | 'onReturn'> {
+  extends Pick<
+    RegisterOptions,
+    'aid' | 'answer' | 'onStricterAnswer' | 'deferOpenAnswer' | 'inOrder' | 'onReplacement' | 'onReturn'
+  > {
   readonly priority: Priority;
   /** Called before a scan is read on this machine, if the OCR models are missing. */
   readonly offerModels?: ModelsOffer | undefined;
@@ -170,7 +173,7 @@ async function accept(
   { priority, offerModels, ...options }: AcceptOptions,
 ): Promise<Receipt> {
   const result = await withOpenFile(file, context, async (opened): Promise<Receipt> => {
-    const { requested, wasStored, configuration } = await register(file, opened, context, {
+    const { requested, wasStored, isNew, configuration } = await register(file, opened, context, {
       ...options,
       durable: true,
     });
@@ -194,7 +197,8 @@ async function accept(
       offerModels,
     );
     const queued = await queue.nameOf(id);
-    await keepOtherName(context.store, opened.original, wasStored || (queued ?? name) !== name, queued);
+    const isCopy = wasStored || (queued ?? name) !== name;
+    if (isCopy || !isNew) await keepOtherName(context.store, opened.original, isCopy, queued);
     return { ...receipt, status: 'queued' };
   });
   if ('error' in result) throw result.error;

@@ -1,6 +1,6 @@
 // Stores the answer of a delivery with each of its files.
 
-import { answerHistory, changeAnswer, readAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import { answerAfter, answerHistory, changeAnswer, readAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import { noteEdit } from '#pipeline/store/edits/recent.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { hasRecord } from '#pipeline/store/records/repository.ts';
@@ -44,30 +44,30 @@ export function defaultAnswer(): PublicationAnswer | undefined {
   );
 }
 
-/** A default never changes what somebody has said of a file. */
-export async function answerByDefault(store: Store, fileId: string): Promise<PublicationAnswer | undefined> {
-  const answer = defaultAnswer();
-  return answer && (await answerHistory(store, fileId)).length === 0 ? answer : undefined;
-}
+/** Tells running servers that a file with a record has another answer. */
+export type OnEdited = (fileId: string) => unknown;
 
 /**
  * Returns the answer that the file has afterwards, if the delivery gave one. The stricter of two holds, because the file
- * may be a stray copy. `replaced` are the ids under which an earlier release stored the same file.
+ * may be a stray copy. `replaced` are the ids under which an earlier release stored the same file. `byDefault` never
+ * changes what somebody has said of a file.
  */
 export async function answerAtIntake(
   store: Store,
   fileId: string,
-  given: PublicationAnswer | undefined,
+  { given, byDefault }: Record<'given' | 'byDefault', PublicationAnswer | undefined>,
   replaced: readonly string[],
+  onEdited: OnEdited = (id) => noteEdit(store, id),
 ): Promise<PublicationAnswer | undefined> {
-  if (given === undefined && replaced.length === 0) return undefined;
-  const current = await readAnswer(store, fileId);
+  if ((given ?? byDefault) === undefined && replaced.length === 0) return undefined;
+  const history = await answerHistory(store, fileId);
+  const [current, own] = [answerAfter(history), given ?? (history.length === 0 ? byDefault : undefined)];
   const earlier = current ? [current] : await Promise.all(replaced.map((id) => readAnswer(store, id)));
   // Only a restriction is carried over by a delivery without an answer.
-  const known = given ? [...earlier, given] : earlier.filter((each) => each === 'needs-approval');
+  const known = own ? [...earlier, own] : earlier.filter((each) => each === 'needs-approval');
   const answer = strictestFirst.find(([, each]) => known.includes(each))?.[1];
-  if (answer === undefined || (answer === current && answer === (given ?? current))) return given && answer;
-  await changeAnswer(store, fileId, answer, null);
-  if (await hasRecord(store, fileId)) await noteEdit(store, fileId);
+  if (answer === undefined || (answer === current && answer === (own ?? current))) return given && answer;
+  await changeAnswer(store, fileId, answer, null, {}, history);
+  if (await hasRecord(store, fileId)) await onEdited(fileId);
   return given && answer;
 }

@@ -11,7 +11,7 @@ import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Original } from '#pipeline/store/originals/original.ts';
 import { keepOriginal } from '#pipeline/store/originals/original.ts';
 import { storePath } from '#pipeline/store/originals/stored-path.ts';
-import { documentState } from '#pipeline/store/records/repository.ts';
+import { documentState, hasRecord, newDocumentState } from '#pipeline/store/records/repository.ts';
 import { type Requested, requestImport } from '#pipeline/store/records/requests.ts';
 import type { RunLog } from '#pipeline/store/records/run-log.ts';
 import { hasSameOptions } from '#pipeline/store/records/versions.ts';
@@ -26,7 +26,7 @@ import { noteArrival, noteAttempt } from './arriving.ts';
 import { type InputFile, openInputFile } from './files/input-files.ts';
 import type { OpenSource } from './files/open.ts';
 import { keepOtherName } from './other-names.ts';
-import { answerAtIntake, answerByDefault } from './publication-answer.ts';
+import { answerAtIntake, defaultAnswer, type OnEdited } from './publication-answer.ts';
 import { holdIfRemoved } from './returned.ts';
 import { asStoredFile } from './same-words.ts';
 
@@ -93,6 +93,8 @@ export interface RegisterOptions {
   readonly answer?: PublicationAnswer | undefined;
   /** Called if the file is said to be already public, but still needs approval because of an earlier answer. */
   readonly onStricterAnswer?: ((file: StricterFile) => void) | undefined;
+  /** For a caller that may yet get a restriction of the file. Until it stores the answer, the file has none. */
+  deferOpenAnswer?(storeAnswer: (onEdited: OnEdited) => Promise<void>): void;
   /** Delays the storing of metadata, for callers that register several files at once. */
   inOrder?(storeMetadata: () => Promise<boolean>): Promise<boolean>;
   /** The path of an earlier file of this run with the same bytes. */
@@ -110,6 +112,8 @@ export interface Registration {
   readonly requested: Requested | null;
   /** Only with `durable`: the store had these bytes before, and they come with no new transcription. */
   readonly wasStored: boolean;
+  /** Only with `durable`: the store had neither these bytes nor a record of them. */
+  readonly isNew?: boolean;
   /** For a document with a record that was offered profiles: the name of its profile, or null for none. */
   readonly profile?: string | null | undefined;
   /** The options that the file keeps, if they are not those of the run. */
@@ -125,6 +129,7 @@ export async function register(
     aid,
     answer,
     onStricterAnswer,
+    deferOpenAnswer,
     inOrder = (storeMetadata) => storeMetadata(),
     duplicateOf,
     durable = false,
@@ -135,13 +140,13 @@ export async function register(
   const { sha256: id, name, size, relative } = original;
   // The answer and the metadata go first, so that no record is made without their restrictions.
   const given = answerOf ? await answerOf(file, { id, name }) : answer;
-  const answered = await answerAtIntake(
-    store,
-    id,
-    given ?? (answerOf ? undefined : await answerByDefault(store, id)),
-    replaces,
-  );
-  if (given && answered !== given && duplicateOf === undefined) onStricterAnswer?.({ id, name });
+  const byDefault = answerOf ? undefined : defaultAnswer();
+  const storeAnswer = async (onEdited?: OnEdited): Promise<void> => {
+    const answered = await answerAtIntake(store, id, { given, byDefault }, replaces, onEdited);
+    if (given && answered !== given && duplicateOf === undefined) onStricterAnswer?.({ id, name });
+  };
+  if (deferOpenAnswer && (given ?? byDefault ?? 'needs-approval') !== 'needs-approval') deferOpenAnswer(storeAnswer);
+  else await storeAnswer();
   const isDescribed = await inOrder(() => supplyAtIntake(store, aid, file, id, deliveredId));
   const isNewHere = log !== null && (await noteArrival(store, log, file, original, replaces));
   const hasMoved = isNewHere && duplicateOf === undefined;
@@ -150,7 +155,8 @@ export async function register(
   const correction = await holdIfRemoved(store, id);
   const hasNewCompanions = await supplyCompanions(store, id, companions);
   const hasNewText = (await supplyTranscription(store, id, transcription)) || hasNewCompanions;
-  const wasStored = durable && (await storeOriginal(store, original)) === 'present' && !hasNewText;
+  const kept = durable && (await storeOriginal(store, original));
+  const [wasStored, isNew] = [kept === 'present' && !hasNewText, kept === 'written' && !original.stored];
   // Otherwise the queue decides which name comes first, so its caller keeps the others.
   if (!durable) await keepOtherName(store, original, duplicateOf !== undefined);
   const paths = { path: file.path, relative, duplicateOf: duplicateOf ?? null, transcriptions: pathsOf(transcription) };
@@ -166,7 +172,7 @@ export async function register(
   if (durable) await log?.flush();
   // New inputs need a request of their own, because the task of the first copy may have read its inputs already.
   if (duplicateOf !== undefined && !hasNewMetadata && !hasNewText) return { requested: null, wasStored };
-  const state = await documentState(store, id);
+  const state = await (isNew ? newDocumentState(store, id, size) : documentState(store, id));
   const configuration = await optionsOf?.(state);
   const { version } = configuration ? buildWith(configuration) : build;
   // A queue has no workers for the options that the file keeps, so `retry` updates its record.
@@ -180,11 +186,16 @@ export async function register(
   const requested = await requestImport(store, id, version, offer ? undefined : state);
   if (log && !isNewHere && requested.status === 'needed' && state.record === null)
     await noteAttempt(store, log, original);
-  return { requested, wasStored, profile, ...(version !== build.version && { configuration }) };
+  return {
+    requested,
+    wasStored,
+    isNew: isNew && state.record === null,
+    profile,
+    ...(version !== build.version && { configuration }),
+  };
 }
 
 export async function storeOriginal(store: Store, original: Original): Promise<'written' | 'present'> {
-  if (original.relative && (await documentState(store, original.sha256)).record === null)
-    await storePath(store, original);
+  if (original.relative && !(await hasRecord(store, original.sha256))) await storePath(store, original);
   return original.stored ? 'written' : keepOriginal(store, original);
 }

@@ -1,9 +1,11 @@
 // Accepts the files of one upload as a batch: PDFs, scans, texts and ZIP files, with their metadata and transcriptions.
 
+import PQueue from 'p-queue';
 import { hasExtension, isWordName, mayBeText } from '#pipeline/readers/formats/file-kind.ts';
 import { sourceLimits } from '#pipeline/readers/formats/limits.ts';
 import { LeftOut, NotJoined, type Skipped } from '#pipeline/readers/formats/source.ts';
 import { supplyAtIntake } from '#pipeline/stages/edits/metadata/supply.ts';
+import { noteEdits } from '#pipeline/store/edits/recent.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { PublicationAnswer, StricterFile } from '#schemas/edits/publication-answer.ts';
@@ -16,6 +18,7 @@ import { asValue, type InputFile, isStreamedZip, type StreamedFile, withStreamed
 import type { ListingOptions } from './files/listing.ts';
 import { supplyLooseFiles } from './files/loose-files.ts';
 import type { Intake } from './intake.ts';
+import type { OnEdited } from './publication-answer.ts';
 import { saveUpload, type Upload } from './upload.ts';
 import { UploadMetadata } from './upload-metadata.ts';
 
@@ -38,6 +41,8 @@ export interface UploadContext {
   onFile(file: UploadedFile): void;
 }
 
+const concurrentWrites = 16;
+
 const unused = new MinutebookError(
   'not_pdf',
   'The file was not used. To join images into one document, upload them in a ZIP file.',
@@ -54,6 +59,8 @@ export class UploadBatch {
   readonly #id: string;
   readonly #context: UploadContext;
   readonly #accepted: StoredFile[] = [];
+  /** They wait until all metadata has arrived and is valid, because any part may restrict a file. */
+  readonly #openAnswers: ((onEdited: OnEdited) => Promise<void>)[] = [];
   /** They wait until their images and PDFs have arrived. */
   readonly #transcriptions = new Map<UploadedFile, Upload>();
 
@@ -74,13 +81,18 @@ export class UploadBatch {
     else await this.#accept([file], []);
   }
 
-  /** Applies the metadata and transcriptions that were sent as separate parts. Call it after the last part. */
+  /** Applies the metadata and transcriptions that were sent as separate parts, and then the answer. Call it after the last part. */
   async finish(): Promise<void> {
     await this.#supplyLateMetadata({ isComplete: true });
     if (this.#transcriptions.size > 0) await this.#supplyTranscriptions();
+    const edited: string[] = [];
+    const writes = this.#openAnswers.map((storeAnswer) => () => storeAnswer((id) => edited.push(id)));
+    await new PQueue({ concurrency: concurrentWrites })
+      .addAll(writes)
+      .finally(() => noteEdits(this.#context.store, edited));
   }
 
-  /** Call instead of `finish` if the upload fails. The files that are stored already still get their restrictions. */
+  /** Call instead of `finish` if the upload fails. The files that are stored already get their restrictions, and no open answer. */
   abort(): Promise<void> {
     return this.#supplyLateMetadata({ isComplete: false });
   }
@@ -108,6 +120,7 @@ export class UploadBatch {
           aid: this.metadata.aid,
           answer: this.#context.answer,
           onStricterAnswer: (stricter) => void this.stillNeedApproval.push(stricter),
+          deferOpenAnswer: (storeAnswer) => void this.#openAnswers.push(storeAnswer),
           onReplacement,
           onReturn,
         })

@@ -18,7 +18,7 @@ import { skewOf } from '../pdf-writer/skew.ts';
 import { openPdfWriter, type PdfWriterOptions } from '../pdf-writer/writer.ts';
 import type { ProtectedStore } from '../protected-store.ts';
 import { textLayerOf } from '../text-layer.ts';
-import { readPublicView } from '../view.ts';
+import { readPublicView, sourceOf } from '../view.ts';
 import { omissionLabel } from './labels.ts';
 import { type PublicMeeting, pagePlans } from './page-plans.ts';
 
@@ -104,7 +104,6 @@ export async function readPublicMeeting(
   if (document === null) throw new MinutebookError('bad_args', 'The whole document is withheld from the public.');
   const areas = textLayerOf(layout, range).index.pages;
   const meeting = {
-    layout,
     ...document.onPages(layout),
     shared: {
       first: areas.find(({ before }) => before.length > 0)?.number ?? null,
@@ -114,7 +113,7 @@ export async function readPublicMeeting(
     maskedAreas: record.review?.maskedAreas,
     isInVolume: range !== null,
     hasOcr: (await optionsOfVersion(store, version)).ocr !== 'never',
-    unchecked: uncheckedPages(record),
+    unchecked: uncheckedPages(sourceOf(view, record)),
   };
   return { meeting, shown: document.record };
 }

@@ -48,7 +48,7 @@ interface Given {
 }
 
 /** The changes that have not been undone, oldest first. */
-function inForce(changes: readonly AnswerChange[]): Given[] {
+export function inForce(changes: readonly AnswerChange[]): Given[] {
   const stack: Given[] = [];
   for (const [at, change] of changes.entries())
     if (change === 'undo') stack.pop();
@@ -66,8 +66,12 @@ export async function readAnswer(store: Store, fileId: string): Promise<Publicat
 }
 
 /** By the id of the file. */
+export const answerHistories = (store: Store): Promise<Map<string, AnswerChange[]>> =>
+  readChanges(store, 'publication/');
+
+/** Likewise. */
 export async function readAnswers(store: Store): Promise<Map<string, PublicationAnswer | undefined>> {
-  const files = await readChanges(store, 'publication/');
+  const files = await answerHistories(store);
   return new Map(Array.from(files, ([file, changes]) => [file, answerAfter(changes)]));
 }
 
@@ -86,20 +90,25 @@ export async function readBodyAnswers(store: Store): Promise<Map<string, GivenAn
   return answers;
 }
 
-const signed = z.object({ request: z.string().optional() });
+/** An import stores neither a request nor a scope, and releases before 0.20.0 no scope. */
+const signed = z.object({
+  request: z.string().optional(),
+  /** How the request selected its files. */
+  scope: z.enum(['documents', 'body', 'folder']).optional(),
+});
+export type Signature = z.infer<typeof signed>;
 
-/** The id of the request whose answer `undo` would take back. An import and earlier releases store none. */
+/** Empty if it is missing or damaged. */
+export async function readSignature(store: Store, fileId: string, { number, change }: Given): Promise<Signature> {
+  const key = keyOf(fileId, number, change);
+  const found = await orCorruption(store.get(key).then((bytes) => bytes && parseStored(signed, bytes, key)));
+  return found === null || found instanceof Error ? {} : found;
+}
+
+/** The id of the request whose answer `undo` would take back. */
 export async function lastRequest(store: Store, fileId: string): Promise<string | undefined> {
-  const changes = await answerHistory(store, fileId);
-  const last = inForce(changes).at(-1);
-  if (last === undefined) return undefined;
-  const key = keyOf(fileId, last.number, last.change);
-  const read = async (): Promise<string | undefined> => {
-    const stored = await store.get(key);
-    return stored === null ? undefined : parseStored(signed, stored, key).request;
-  };
-  const request = await orCorruption(read());
-  return request instanceof Error ? undefined : request;
+  const last = inForce(await answerHistory(store, fileId)).at(-1);
+  return last && (await readSignature(store, fileId, last)).request;
 }
 
 export interface Answered {
@@ -109,21 +118,22 @@ export interface Answered {
 
 /**
  * A repeated answer is stored too, so that undoing it for a folder does not take an earlier one from some of its files.
- * If the answer has changed, the caller tells running servers with `noteEdit`.
+ * If the answer has changed, the caller tells running servers with `noteEdit`. `known` is the history, if it has just read it.
  */
 export async function changeAnswer(
   store: Store,
   fileId: string,
   change: AnswerChange,
   author: string | null,
-  request?: string,
+  request: Signature = {},
+  known?: readonly AnswerChange[],
 ): Promise<Answered> {
-  const changes = await answerHistory(store, fileId);
+  const changes = known ?? (await answerHistory(store, fileId));
   if (change === 'undo' && inForce(changes).length === 0) return { before: undefined, after: undefined };
   // An earlier release would publish the file.
   if (change === 'needs-approval') await markNeedsApproval(store);
   if (change === 'by-wording') await markByWording(store);
-  const signature = { formatVersion: 1, author, time: new Date().toISOString(), request };
+  const signature = { formatVersion: 1, author, time: new Date().toISOString(), ...request };
   const bytes = Buffer.from(`${JSON.stringify(signature)}\n`);
   await store.putIfAbsent(keyOf(fileId, changes.length + 1, change), bytes);
   return { before: answerAfter(changes), after: answerAfter([...changes, change]) };

@@ -22,6 +22,14 @@ export async function noteEdit(store: Store, fileId: string): Promise<void> {
 /** For an edit of so many files that listing the store is cheaper. */
 export const noteEditOfMany = (store: Store): Promise<void> => noteEdit(store, 'many');
 
+/** For more files, a catalogue is quicker to list the store than to look each one up. */
+export const maxNamedFiles = 20;
+
+export async function noteEdits(store: Store, fileIds: readonly string[]): Promise<void> {
+  if (fileIds.length > maxNamedFiles) await noteEditOfMany(store);
+  else for (const id of fileIds) await noteEdit(store, id);
+}
+
 /** The files that were edited after the note `seen`. They are null if the notes do not name them all. */
 export async function editedSince(store: Store, seen: number): Promise<{ last: number; files: string[] | null }> {
   const [own, next] = seen > 0 ? await Promise.all([store.stat(keyOf(seen)), store.stat(keyOf(seen + 1))]) : [];

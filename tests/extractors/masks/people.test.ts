@@ -68,6 +68,21 @@ it('hides a surname alone only where the person is named in full', () => {
   expect(hiddenOf(text, find(text))).toEqual(['Una Pike', 'Pike', 'Pike']);
 });
 
+it.each([
+  ['en', 'The path was cleared by Vindum, Plum and Reed.', 1],
+  ['en', 'Against: Reed, Vindum, Plum.', 1],
+  ['en', 'Against: Vindum, Plum\nFor: Reed', 1],
+  ['en', 'According to Vindum, Plum had left.', 1],
+  ['en', 'Present: Ada Plum\nVindum, Plum', 1],
+  ['da', 'Imod stemte Vindum, Holm Berg og Krog.', 1],
+  ['de', 'Dagegen: Vindum, Pflaum sowie Ried', 1],
+  ['en', 'Present: Vindum, Ada; Reed, Cora', 0],
+  ['en', 'Present\nVindum, Ada Mary (Chair)\nReed, Cora', 0],
+  ['en', 'We thanked Ada Vindum. The order was signed Vindum, Ada and dated.', 0],
+])('in %s, tells a list of surnames from an inverted name: %j', (language, text, count) => {
+  expect(hidden(language, 'Tobias Vindum', text)).toEqual(Array(count).fill('Vindum'));
+});
+
 it('tells the first word of a sentence from the given name of someone else', () => {
   expect(hidden('fi', 'Aino Kivimäki', 'Asia siirtyi. Naapuri Kivimäen aita kaatui.')).toEqual(['Kivimäen']);
   expect(hidden('da', 'Ib Holm', 'Til stede: Hans Holm, Mie Bak\nHans Holm læste hans brev op.')).toEqual([]);

@@ -1,6 +1,10 @@
 // Sources inside sources, the default answer, and the list of what will be public.
 import fs from 'node:fs';
 import { expect, it, vi } from 'vitest';
+import { answerAfter } from '#pipeline/store/edits/publication-answers.ts';
+import type { AnswerRequest } from '#schemas/edits/publication-answer.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
+import { pdfOf } from '../revisions.ts';
 import { meetings } from './clerk.ts';
 import { openDesk } from './desk.ts';
 
@@ -34,13 +38,61 @@ it('restricts the sources inside a folder that the app adds', async () => {
   expect((await desk.sources()).map(({ answer }) => answer)).toEqual(['needs-approval', 'needs-approval']);
 });
 
-it('names the restricted subfolder that an answer for the folder around it opens', async () => {
+it('restricts the stored files of a source that a sheet restricts, and no others of its site', async () => {
   await using desk = await openDesk();
-  await desk.save('in/closed/1.pdf', meetings.december);
+  const site = await startCouncilSite();
+  const ids = [await desk.save('in/1.pdf', meetings.december)];
   await desk.take(desk.at('in'), { alreadyPublic: true });
-  await desk.archive.run('answerPublication', { paths: [desk.at('in/closed')], answer: 'needs-approval' });
-  const { lifted } = await desk.archive.run('answerPublication', { paths: [desk.at('in')], answer: 'already-public' });
-  expect(lifted).toEqual([desk.at('in/closed')]);
+  for (const month of ['january', 'february'] as const) {
+    const { bytes, id } = await pdfOf(meetings[month]);
+    ids.push(id);
+    site.route(`/minutes/${month}/minutes.pdf`, (_, response) =>
+      response.setHeader('content-type', 'application/pdf').end(bytes),
+    );
+    await desk.take(`${site.url}/${month}/minutes.pdf`, { alreadyPublic: true });
+  }
+  const bytes = Buffer.from(`address,answer\n${desk.at('in')},no\n${site.url}/january/minutes.pdf,no\n`);
+  await desk.archive.run('addSources', { name: 'list.csv', bytes, allowPrivateAddresses: true });
+  const answers = await Array.fromAsync(ids, async (id) => (await desk.answersOf(id)).at(-1));
+  expect(answers).toEqual(['needs-approval', 'needs-approval', 'already-public']);
+});
+
+it('leaves narrower restrictions when a folder or all are opened, until each is named', async () => {
+  await using desk = await openDesk();
+  const answer = (request: AnswerRequest) => desk.archive.run('answerPublication', request);
+  const [folder, closed] = [desk.at('in'), desk.at('in/closed')];
+  const open = await desk.save('in/1.pdf', meetings.december);
+  const inner = await desk.save('in/closed/2.pdf', meetings.january);
+  const withdrawn = await desk.save('in/3.pdf', meetings.february);
+  const unapproved = await desk.save('in/4.pdf', { day: '11 March 2025' });
+  const current = () =>
+    Array.fromAsync(
+      [open, inner, withdrawn, unapproved],
+      async (id) => answerAfter(await desk.answersOf(id)) === 'already-public',
+    );
+  await desk.take(folder, { alreadyPublic: true });
+  await answer({ paths: [closed], answer: 'needs-approval' });
+  await answer({ documents: [withdrawn], answer: 'needs-approval' });
+  await answer({ paths: [folder], answer: 'needs-approval' });
+  for (const args of [
+    ['clear', unapproved],
+    ['undo', unapproved, '1'],
+  ])
+    await desk.must('corrections', ...args, '--store', desk.at('store'));
+  for (const selection of [{ paths: [folder] }, { all: true }, { answered: 'needs-approval' }] as const) {
+    const { stillRestricted, lifted } = await answer({
+      ...structuredClone<object>(selection),
+      answer: 'already-public',
+    });
+    expect(stillRestricted).toContainEqual({ place: closed, files: [inner] });
+    expect(stillRestricted).toContainEqual({ files: [withdrawn, unapproved].sort() });
+    expect([lifted, await current()]).toEqual([undefined, [true, false, false, false]]);
+    await answer({ paths: [folder], answer: 'undo' });
+    expect(await current()).toEqual([false, false, false, false]);
+  }
+  expect(await answer({ paths: [folder, closed], answer: 'already-public' })).toMatchObject({ lifted: [closed] });
+  await answer({ paths: [desk.at('in/3.pdf')], answer: 'already-public' });
+  expect(await current()).toEqual([true, true, true, false]);
 });
 
 it('restricts a subfolder again when its opening is undone', async () => {

@@ -1,9 +1,13 @@
 // A clearance covers the words that were public when it was given, and unchecked pages wait for their release.
 import { describe, expect, it } from 'vitest';
 import { disclosureOf } from '#assist/reading/disclosure.ts';
+import { carriedPrefix } from '#extractors/annotators/corrections/log.ts';
 import { layOut } from '#extractors/layout/lay-out.ts';
+import { startOfFile } from '#extractors/meetings/position.ts';
 import { prepareText } from '#extractors/outline/prepared-text.ts';
 import { segment } from '#extractors/outline/segment.ts';
+import { asAnswered } from '#extractors/privacy/closures/unchecked.ts';
+import { seenInOtherFile, seenPages } from '#extractors/privacy/publication/seen-words.ts';
 import { addedWords, wordsIn } from '#extractors/text/word-changes.ts';
 import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
 import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
@@ -12,6 +16,7 @@ import { publicDocumentOf } from '#pipeline/public/document.ts';
 import { publicView } from '#pipeline/public/view.ts';
 import { type Change, correction, correctionVersion, type Edit } from '#schemas/edits/correction.ts';
 import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { minutesRecord } from '#schemas/record.ts';
 import { documentOf } from '#tests/extractors/typeset.ts';
 
@@ -182,6 +187,73 @@ describe('a clearance under a new layout', () => {
         withHeader(onTop),
       ),
     ).toEqual([]);
+  });
+});
+
+describe('an approval of an earlier version', () => {
+  const head = (pages[0] ?? []).slice(0, 4);
+  const text = ['The field should not be sold.', 'The barn should be let for 5.00 a week.', 'Carried by 4 to 3.'];
+  const spaced = (all: string[][]) => documentOf(...all.map((lines) => lines.flatMap((line) => [line, ''])));
+  async function isCarriedOver(before: string[][], after: string[][], ...edits: Edit[]) {
+    const [first, second] = [spaced(before), spaced(after)];
+    const seen = seenInOtherFile(seenPages((await extractPages(first)).record, layOut(first)));
+    const inherited = { document: 'a'.repeat(64), key: `${carriedPrefix}approval` };
+    const own = anchorEdits({ ...(await extractPages(second)), layout: layOut(second) }, edits, null);
+    const inputs = [{ inherited, changes: [{ op: 'clear', from: startOfFile, to: null, seen }] }, { changes: own }]
+      .filter(({ changes }) => changes.length > 0)
+      .map((each, at): DocumentInput => {
+        const data = correction.parse({ formatVersion: correctionVersion, author: 'Zelda', time: '', ...each });
+        return { number: at + 1, kind: 'correction', at: null, data };
+      });
+    return isCleared((await extractPages(second, undefined, undefined, undefined, inputs)).record);
+  }
+
+  it.each([
+    ['loses a word', 'not be', 'be', false],
+    ['loses its last line', '|Carried by 4 to 3.', '', false],
+    ['moves a word', 'not be sold.|The barn should', 'be sold.|The barn should not', false],
+    ['swaps two figures', '4 to 3', '3 to 4', false],
+    ['joins two figures', '5.00', '500', false],
+    ['has other spacing, case and punctuation', 'sold.|The barn', 'sold; the BARN', true],
+    ['spaces its letters', 'field', 'f i e l d', true],
+  ])('when a version %s', async (_, from, to, holds) => {
+    const revised = text.join('|').replace(from, to).split('|');
+    expect(await isCarriedOver([[...head, ...text]], [[...head, ...revised]])).toBe(holds);
+  });
+
+  it('holds when a person hides more', async () => {
+    for (const edit of [
+      { op: 'mask', selection: { quote: 'Dexter Oakes' } },
+      { op: 'close', fact: 'i2' },
+    ] as const)
+      expect(await isCarriedOver(pages, pages, edit)).toBe(true);
+  });
+
+  it('holds when the pages break elsewhere', async () => {
+    const body = pages.flat().slice(0, -3);
+    const paged = (...breaks: number[]) =>
+      [0, ...breaks].map((from, at) => ['Hollowbrook minute book', ...body.slice(from, breaks[at])]);
+    expect(await isCarriedOver(paged(5, 8, 10), paged(6, 9))).toBe(true);
+  });
+});
+
+describe('a garbled page', () => {
+  const replace = ['full of weed', 'full of w\ufffded'] as const;
+
+  it('is withheld under a mask, until it is released', async () => {
+    const { before, correct } = await openMeeting({ replace });
+    expect(before.json).toContain('Dexter');
+    const { view } = await correct({ op: 'mask', selection: { quote: 'joiner' } });
+    expect(view.withheld[0]).toMatchObject({ id: 'i2', uncheckedPages: [2] });
+    expect((await correct({ op: 'release', page: 2 })).json).toContain('Dexter');
+  });
+
+  it('is withheld if its file goes by its wording, until it is released', async () => {
+    const { before, correct } = await openMeeting({ replace });
+    const shown = ({ record, text }: typeof before, answer: PublicationAnswer) =>
+      JSON.stringify(publicView(asAnswered(record, answer), text).record).includes('Dexter');
+    expect([shown(before, 'by-wording'), shown(before, 'needs-approval')]).toEqual([false, true]);
+    expect(shown(await correct({ op: 'release', page: 2 }), 'by-wording')).toBe(true);
   });
 });
 

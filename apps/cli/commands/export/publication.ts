@@ -75,6 +75,14 @@ async function answerFor(paths: string[], options: PublicationOptions, command: 
     flag === 'undo' ? 'To undo their answer too, use' : 'If those are public too, repeat the answer with';
   warn(shared, 'file', `unchanged for also having meetings of other bodies. ${ifPublic}`);
   warn(papers, 'linked paper', 'of these minutes unchanged. If the answer holds for those too, repeat it with');
+  for (const { place, files } of report.stillRestricted ?? []) {
+    const narrower = 'as restricted before. If the answer holds for those too, repeat it';
+    if (place)
+      notice(
+        `${pc.yellow('warning')} Left ${counted(files.length, 'file')} ${narrower} for ${oneLine(quotedPath(place), 300)}`,
+      );
+    else warn(files, 'file', `${narrower} with`);
+  }
   if (settingsOf(command).json) printJson(report);
   else print(reportText(report, flag, undoCommand(paths, options, command), body !== undefined));
 }

@@ -29,8 +29,8 @@ export function publishingCommands(workspace: Workspace): Commands {
     cursor.mark([]);
     for (const number of numbers) editor.save({ op: 'undo', number });
   };
-  // A key must not approve contact details or new words unseen. The dialog lists them.
-  const hasNews = record.review?.newText !== undefined || workspace.facts.some(({ contact }) => contact);
+  // A key must not approve contact details or changed words unseen. The dialog lists them.
+  const hasNews = record.review?.clearance === 'lapsed' || workspace.facts.some(({ contact }) => contact);
   const ask = hasNews && standing.state === 'waiting' && (() => workspace.setFinishing(true));
   return {
     mask: mask(false),

@@ -4,7 +4,7 @@ import { defineMessages } from '#apps/review/frame/language.tsx';
 export const privacyMessages = defineMessages({
   en: {
     unchecked: (page: number, more: number) =>
-      `Page ${page}${more > 0 ? ` and ${more} more are` : ' is'} withheld, because minutebook could not check for blacked-out words.`,
+      `Page ${page}${more > 0 ? ` and ${more} more are` : ' is'} withheld, because minutebook could not check for words that must be hidden.`,
     outdated: 'Withheld until it is read again: it may hold text that the original hides. Run minutebook upgrade.',
     uncheckedTitle: 'Not checked for blacked-out words',
     causes: {
@@ -14,6 +14,8 @@ export const privacyMessages = defineMessages({
       misaligned: 'The text does not line up with the image.',
     },
     uncheckedHint: 'Compare the text with the page, and mask what is blacked out before you release it.',
+    garbledHint:
+      'Some words are garbled. Compare the text with the page, and hide what is private before you release it.',
     uncheckedText: 'The document is withheld, because the original may hide some of its text.',
     textHint:
       'If it is a web page, save it as “Web page, complete” and import it with its folder, in a ZIP file. Otherwise compare the text with the original, and mask what is hidden there before you release it.',
@@ -30,7 +32,7 @@ export const privacyMessages = defineMessages({
   },
   da: {
     unchecked: (page, more) =>
-      `Side ${page}${more > 0 ? ` og ${more} til` : ''} er tilbageholdt og ikke kontrolleret for overstregede ord.`,
+      `Side ${page}${more > 0 ? ` og ${more} til` : ''} er tilbageholdt og ikke kontrolleret for ord, der skal skjules.`,
     uncheckedTitle: 'Ikke kontrolleret for overstregede ord',
     causes: {
       'ocr-off': 'OCR var slået fra.',
@@ -41,6 +43,8 @@ export const privacyMessages = defineMessages({
     outdated:
       'Tilbageholdt, til det er læst igen: det kan rumme tekst, som originalen skjuler. Kør minutebook upgrade.',
     uncheckedHint: 'Sammenhold teksten med siden, og maskér det overstregede, før du gør den offentlig.',
+    garbledHint:
+      'Nogle ord er ulæselige. Sammenhold teksten med siden, og skjul det private, før du gør den offentlig.',
     uncheckedText: 'Dokumentet er tilbageholdt, fordi originalen kan skjule noget af teksten.',
     textHint:
       'Er det en webside, så gem den som “Webside, komplet”, og importér den med sin mappe i en ZIP-fil. Ellers skal du sammenholde teksten med originalen og maskere det skjulte, før du gør den offentlig.',

@@ -7,7 +7,7 @@ export const publishingMessages = defineMessages({
     cleared: 'For publication',
     lapsed: 'Approval lapsed',
     lapsedHint:
-      'Text has become public since you approved or reviewed this document. Check the public view, and approve it again.',
+      'The public text has changed since you approved or reviewed this document. Check the public view, and approve it again.',
     withheld: 'Withheld',
     takenDown: 'Taken down by its publisher',
     lost: 'Text not found',
@@ -45,7 +45,11 @@ export const publishingMessages = defineMessages({
     privatePerson: 'Private person',
     sensitiveHint:
       'This tells of a private person’s affairs. Accept to mask all that is listed below, or dismiss to leave it public.',
-    changes: 'New since the approval',
+    changes: 'Changed since the approval',
+    differences: 'Differences',
+    compare: 'Compare with',
+    noVersion: 'No other version',
+    same: 'Their public words are the same.',
     alsoPublic: 'Also public:',
     remark: 'The text outside the items is withheld, because it says:',
     text: 'Text',
@@ -59,7 +63,7 @@ export const publishingMessages = defineMessages({
     cleared: 'Frigivet',
     lapsed: 'Frigivelse bortfaldet',
     lapsedHint:
-      'Der er blevet mere tekst offentlig, siden dokumentet blev frigivet eller gennemgået. Se den offentlige visning, og frigiv det igen.',
+      'Den offentlige tekst er ændret, siden dokumentet blev frigivet eller gennemgået. Se den offentlige visning, og frigiv det igen.',
     withheld: 'Tilbageholdt',
     takenDown: 'Fjernet af udgiveren',
     lost: 'Teksten findes ikke',
@@ -97,7 +101,11 @@ export const publishingMessages = defineMessages({
     privatePerson: 'Privatperson',
     sensitiveHint:
       'Her omtales en privatpersons forhold. Godkend for at maskere alt herunder, eller afvis for at lade det være offentligt.',
-    changes: 'Nyt siden frigivelsen',
+    changes: 'Ændret siden frigivelsen',
+    differences: 'Forskelle',
+    compare: 'Sammenlign med',
+    noVersion: 'Ingen anden udgave',
+    same: 'Deres offentlige ord er de samme.',
     alsoPublic: 'Også offentligt:',
     remark: 'Teksten uden for punkterne holdes tilbage, fordi der står:',
     text: 'Tekst',

@@ -79,12 +79,12 @@ export function LostMasks(): ReactNode {
 function UncheckedPages(): ReactNode {
   const t = useMessages(privacyMessages);
   const { show } = useMessages(messages);
-  const { record, editor, cursor, view } = useWorkspace();
+  const { effective: record, editor, cursor, view } = useWorkspace();
   const canReview = useCan('review');
   const pages = uncheckedPages(record);
   const page = pages.includes(view.currentPage) ? view.currentPage : pages[0];
   const cause = record.extraction.pages.find(({ number }) => number === page)?.unchecked;
-  if (page === undefined || cause === undefined) return null;
+  if (page === undefined) return null;
   const isText = uncheckedText(record).length > 0;
   const released = isText ? pages : [page];
   const lines = view.index.data?.pages.flatMap((each) => (released.includes(each.number) ? each.lines : [])) ?? [];
@@ -92,7 +92,7 @@ function UncheckedPages(): ReactNode {
     <div className="notice warning privacy">
       <p>
         <strong>{isText ? t.uncheckedText : t.unchecked(page, pages.length - 1)}</strong>{' '}
-        {isText ? t.textHint : `${t.causes[cause]} ${t.uncheckedHint}`}
+        {isText ? t.textHint : cause ? `${t.causes[cause]} ${t.uncheckedHint}` : t.garbledHint}
       </p>
       <details key={page}>
         <summary>{t.layer}</summary>

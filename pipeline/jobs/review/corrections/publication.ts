@@ -1,7 +1,7 @@
 // Turns masks and releases of pages into anchored changes.
 
 import { overlap, sameSpan } from '#extractors/annotations/spans.ts';
-import { uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import { releasablePages } from '#extractors/privacy/closures/unchecked.ts';
 import { merged, wholeWords } from '#extractors/privacy/masks/occurrences.ts';
 import { matchesOnPages } from '#extractors/privacy/masks/page-matches.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
@@ -46,7 +46,7 @@ export function maskChange({ layout, record }: LaidOutRecord, edit: MaskEdit): C
 
 /** Throws `bad_args` unless the page is waiting for its release. */
 export function releaseChange({ record }: LaidOutRecord, page: number, range: MeetingRange): Change {
-  const pages = uncheckedPages(record);
+  const pages = releasablePages(record);
   if (pages.includes(page)) return { op: 'release', ...range, page };
   const others = pages.length > 0 ? `These pages are: ${pages.join(', ')}.` : 'No page of this meeting is.';
   throw new MinutebookError('bad_args', `Page ${page} is not withheld as unchecked. ${others}`);

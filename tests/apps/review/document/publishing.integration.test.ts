@@ -1,6 +1,7 @@
 // Prepares documents for publication from the keyboard: masks, suggested masks, the public view and clearance.
 import { expect, it } from 'vitest';
 import { content, onePage } from '#fixtures/hostile/raw-pdf.ts';
+import { makePdf } from '#tests/apps/command.ts';
 import { linesAt, wholePage } from '#tests/pipeline/ocr/pictured.ts';
 import { axeFindings, goTo } from '../browser.ts';
 import { correct, highlightedText, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
@@ -96,6 +97,22 @@ it('shows the words that close an item', async () => {
     .getByRole('button', { name: 'This item was taken in closed session.' })
     .waitFor();
   expect(await axeFindings(page)).toEqual([]);
+});
+
+it('shows what a version has lost since its approval, and compares it with another', async () => {
+  const version = (word: string) =>
+    makePdf([{ lines: [...minutes(2017).map((line) => line.replace('!', '')), `The quay should ${word} sold.`] }]);
+  await openDocument(page, await upload(server, await version('not be'), 'board-2017.pdf'));
+  await correct(page, 'g');
+  await openDocument(page, await upload(server, await version('be'), 'board-2017.pdf'));
+  await page.locator('.notice', { hasText: 'The public text has changed' }).getByRole('button').click();
+  await page.locator('.public-preview.changes del', { hasText: 'not' }).waitFor();
+  await page.getByRole('button', { name: 'See what the public will see' }).click();
+  await page.getByLabel('Compare with').selectOption({ index: 1 });
+  await page.getByRole('button', { name: 'Differences' }).waitFor();
+  await page.locator('.public-preview:not(.changes) del', { hasText: 'not' }).waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  for (const _ of ['preview', 'finish']) await page.keyboard.press('Escape');
 });
 
 it('releases an unchecked page, and shows what is new since the clearance', async () => {
