@@ -31,16 +31,18 @@ export interface RenamedFile {
 export interface GoneFile {
   readonly id: string;
   readonly path: string;
-  /** `taken-down`: its publisher has deleted it, so it is not public. `missing`: it vanished with most others. */
+  /** `taken-down`: its publisher no longer shows it, so it is not public. `missing`: it vanished with most others. */
   readonly state?: 'taken-down' | 'missing';
   /** This import has withdrawn it. */
   readonly isNew?: true;
 }
 
-/** An earlier version that is back in the place of the last one, which still counts. */
+/** An earlier version that is back in the place of the last one. */
 export interface RestoredFile {
   readonly id: string;
   readonly path: string;
+  /** Its publisher shows it instead, so it is the last version now. Otherwise the later one still counts. */
+  readonly counts?: true;
 }
 
 /** Each list is omitted if it is empty. */
@@ -49,4 +51,6 @@ export interface SourceChanges {
   readonly restored?: readonly RestoredFile[];
   readonly renamed?: readonly RenamedFile[];
   readonly gone?: readonly GoneFile[];
+  /** Files from the web that could not be compared with their publisher's for a month. */
+  readonly unchecked?: readonly Pick<GoneFile, 'id' | 'path'>[];
 }

@@ -60,12 +60,23 @@ export const storedPlace = z.object({
   stamps: z.array(z.string()).default([]),
   /** The files that wait for the language model, because it could not be reached or its budget was spent. */
   pending: z.array(z.string()).optional(),
+  /** By the id of each file of which nobody can tell whether its publisher still shows it: since when. */
+  unseen: z.record(z.string(), z.iso.datetime()).optional(),
   last: lastResult.optional(),
 });
 export type Place = z.infer<typeof storedPlace>;
 
 export const listedPlace = storedPlace
-  .omit({ formatVersion: true, subfolders: true, home: true, logo: true, stamps: true, pending: true, last: true })
+  .omit({
+    formatVersion: true,
+    subfolders: true,
+    home: true,
+    logo: true,
+    stamps: true,
+    pending: true,
+    unseen: true,
+    last: true,
+  })
   .extend({
     paused: z.boolean().describe('another copy of the store or another machine remembered it, so updates leave it out'),
     last: lastResult.extend({ problems: z.array(storedProblem.omit({ stamp: true })) }).optional(),

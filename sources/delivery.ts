@@ -12,11 +12,12 @@ import { readTakeDowns } from '#pipeline/store/edits/take-downs.ts';
 import { keys } from '#pipeline/store/objects/keys.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { FailedDownload, FoundDocuments, SourceFilters } from '#schemas/web.ts';
-import { asName, type Downloaded, download, nameOf } from './download.ts';
-import { type Download, earlierDownloads, keyOf, restingKeys, tellsMore } from './earlier-downloads.ts';
+import { asName, type Downloaded, download, leadsToFile, nameOf } from './download.ts';
+import { type Download, earlierDownloads, keyOf, restingKeys, tellsMore, withDownload } from './earlier-downloads.ts';
 import { bodiesOf } from './filters.ts';
-import { answerOf, Holdings, type WebDocument } from './holdings.ts';
+import { Holdings, replyOf, type WebDocument } from './holdings.ts';
 import { listAddress } from './list-address.ts';
+import { minutesAt } from './pages/unlinked.ts';
 import type { WebContext, WebEntry } from './source.ts';
 import { fileNameOf, parseAddress, withoutSecrets } from './web/address.ts';
 import { type ClientOptions, WebClient } from './web/client.ts';
@@ -27,6 +28,7 @@ export type WebOptions = ClientOptions &
   SourceFilters &
   Pick<WebContext, 'depth' | 'maxDocuments' | 'onPage' | 'quick'> & {
     /** True if a document that still has its stamp needs no request. */ readonly trustsStamps?: boolean;
+    /** The ids of the files that could not be compared last time. */ readonly unseen?: readonly string[];
     /** The user's, which goes before that of an agenda system. */ readonly organization?: string | undefined;
     /** True in an update, in which nobody has named the address. */ readonly isRepeated?: boolean;
   };
@@ -46,6 +48,8 @@ export class WebDelivery {
   readonly #client: WebClient;
   readonly #documents = new Map<string, WebDocument>();
   #resting = new Set<string>();
+  /** The ids of the files that are taken down, or could not be compared last time. */
+  #due = new Set<string>();
   readonly #ids = new Map<InputFile, string>();
   readonly #removed = new Set<InputFile>();
   readonly #earlier = new Map<string, Download>();
@@ -56,7 +60,7 @@ export class WebDelivery {
     this.#store = store;
     this.#options = options;
     this.#client = new WebClient(options);
-    this.holdings = new Holdings(this.#client, this.#earlier);
+    this.holdings = new Holdings(this.#earlier, (each) => !!options.trustsStamps && !this.#isDue(each));
   }
 
   /** Reads the pages, and downloads no document. */
@@ -64,6 +68,8 @@ export class WebDelivery {
     const urls = addresses.map(parseAddress);
     await this.#client.startAt(urls);
     for (const [key, download] of await earlierDownloads(this.#store)) this.#earlier.set(key, download);
+    const down = (await readTakeDowns(this.#store)).map(({ file }) => file);
+    this.#due = new Set([...down, ...(this.#options.unseen ?? [])]);
     const isFile = (address: string): boolean => {
       const before = this.#earlier.get(keyOf(address));
       return before !== undefined && before.validators.words === undefined;
@@ -87,7 +93,6 @@ export class WebDelivery {
     } finally {
       await converter.release();
     }
-    this.holdings.noteListed(this.#documents.keys());
     const entries = [...this.#documents.values()];
     return {
       pages: this.#pages,
@@ -111,19 +116,19 @@ export class WebDelivery {
 
   /** `entriesOf` takes the sources of one download, whose file lasts until it is done. */
   async *entries(intake: IntakeContext, entriesOf: EntriesOf): AsyncIterable<Entry> {
-    const documents = [...this.#documents, ...this.holdings.unlisted];
-    const down = new Set((await readTakeDowns(this.#store)).map(({ file }) => file));
     this.#resting = await restingKeys(
       this.#store,
-      documents.flatMap(([key, { day }]) => {
-        const before = this.#earlier.get(key);
-        return before && !before.files.some(({ id }) => down.has(id)) ? [[before, day] as const] : [];
-      }),
+      [...this.#earlier.values()].flatMap((before) =>
+        this.holdings.isOwn(before) && !this.#isDue(before)
+          ? [[before, this.#documents.get(before.key)?.day ?? before.listed?.day] as const]
+          : [],
+      ),
     );
     const converter = await acquireConverter();
     const context = { ...intake, onOpened: (file: InputFile, id: string) => this.#opened(file, id) };
     try {
-      for (const [, document] of documents) yield* this.#entriesAt(document, converter, context, entriesOf);
+      for (const documents of [this.#documents.values(), this.holdings.toAsk()])
+        for (const document of documents) yield* this.#entriesAt(document, converter, context, entriesOf);
     } catch (error) {
       if (!this.#options.signal.aborted) throw error;
     } finally {
@@ -145,6 +150,10 @@ export class WebDelivery {
       throw new RemovedBefore(file);
     }
     this.#ids.set(file, id);
+  }
+
+  #isDue({ files }: Download): boolean {
+    return files.some(({ id }) => this.#due.has(id));
   }
 
   #isUnasked(key: string): boolean {
@@ -169,14 +178,15 @@ export class WebDelivery {
     let isCounted = !isListed;
     try {
       const before = await this.#storedDownload(address);
-      // A page that no list has was not read either.
-      const isResting = this.#resting.has(key) || (!isListed && !!before?.validators.words);
-      const isUnchanged = stamp === before?.listed?.stamp && (isResting || (!!stamp && this.#options.trustsStamps));
-      const rests = before && !document.isGiven && (isListed ? isUnchanged : isResting);
-      if (rests && !isListed) await this.holdings.ask(document);
-      const got = rests ? null : await download(document, before, { client: this.#client, converter, file, maxBytes });
-      this.holdings.answers.set(key, 'there');
+      const rests = before && (await this.#rests(document, before, isListed));
+      const tools = { client: this.#client, converter, file, maxBytes };
+      const isUnread = before?.validators.words && !document.page && !document.content;
+      const entry = isUnread && !isListed ? await minutesAt(document, before, tools) : document;
+      const got = rests ? null : await download(entry, before, tools);
       const isSame = !got || (got.validators.bytes !== undefined && got.validators.bytes === before?.validators.bytes);
+      // Other bytes from another source's address may have the same words, which its own update finds out.
+      if (document.isUnwanted)
+        return this.holdings.noteReply(key, isSame ? 'file' : document.isLeftOut ? 'nothing' : undefined);
       const listing = isSame ? null : await this.#listingOf(document, got, file);
       const stored =
         before?.files.map(({ id, ...names }) => ({ ...names, storedId: id, isFromElsewhere: true as const })) ?? [];
@@ -200,6 +210,7 @@ export class WebDelivery {
       const validators = got?.validators ?? before?.validators;
       // A file that could not be opened, as for want of LibreOffice, is tried again.
       if (!validators || opened.length < kept.length) return;
+      this.holdings.noteReply(key, 'file');
       const files = (isSame && !isListed && before?.files) || opened;
       const listed = supplied ? { day, kind, stamp } : before?.listed;
       const event = { event: 'downloaded', key, start, validators, files, listed } as const;
@@ -207,17 +218,31 @@ export class WebDelivery {
       if (before?.starts.has(start) && !((got || isRestamped) && tellsMore(event, before))) return;
       log?.write(event);
       this.hasLogged = true;
-      const starts = new Set([start, ...(this.#earlier.get(key)?.starts ?? [])]);
-      this.#earlier.set(key, { ...event, time: new Date().toISOString(), starts });
+      this.holdings.noteFiles(
+        key,
+        files.map(({ id }) => id),
+      );
+      this.#earlier.set(key, withDownload(this.#earlier.get(key), { ...event, time: new Date().toISOString() }));
     } catch (error) {
       this.#options.signal.throwIfAborted();
-      const answer = answerOf(error);
-      this.holdings.answers.set(key, answer);
-      if (answer === 'failed' || !this.#earlier.get(key)?.files.length) this.failures.push(failureAt(address, error));
+      const reply = replyOf(error);
+      this.holdings.noteReply(key, reply);
+      // A file that is gone is reported as such, and one that no list wants only if that lasts.
+      const isGone = isListed ? reply === 'nothing' && this.#earlier.get(key)?.files.length : reply;
+      if (!isGone && (isListed || !(document.isUnwanted || document.isLeftOut)))
+        this.failures.push(failureAt(address, error));
     } finally {
       if (!isCounted) this.#done += 1;
       await rm(file, { force: true });
     }
+  }
+
+  /** True if it is taken to be unchanged, without a download. */
+  async #rests({ url, stamp, isGiven }: WebDocument, before: Download, isListed: boolean): Promise<boolean> {
+    const isResting = this.#resting.has(before.key);
+    if (!isListed) return isResting && leadsToFile(this.#client, url, before);
+    const isTrusted = !!stamp && !!this.#options.trustsStamps && !this.#isDue(before);
+    return !isGiven && stamp === before.listed?.stamp && (isResting || isTrusted);
   }
 
   /** An import that was interrupted may have logged a file without storing it. */

@@ -7,12 +7,12 @@ import { headBytes, imageFormat, importedExtension, isWordName } from '#pipeline
 import { headOf } from '#pipeline/readers/formats/formats.ts';
 import { portalPage } from '#pipeline/readers/formats/messages.ts';
 import { wordFormatOf } from '#pipeline/readers/formats/office/word-format.ts';
-import { type Download, keyOf, type Validators } from './earlier-downloads.ts';
+import { type Download, isOld, keyOf, type Validators } from './earlier-downloads.ts';
 import type { WebEntry } from './source.ts';
 import { fileNameOf, withoutSecrets } from './web/address.ts';
 import { discard, type WebClient } from './web/client.ts';
 import { DownloadError } from './web/failures.ts';
-import { pageInstead, readPage, save, sentNameOf } from './web/responses.ts';
+import { mediaTypeOf, pageInstead, readPage, save, sentNameOf } from './web/responses.ts';
 
 const finalKeyOf = ({ url }: Response): string => keyOf(withoutSecrets(url));
 
@@ -26,12 +26,21 @@ function validatorsOf(response: Response): Validators {
 /** Null if the server says that the file is the one that was downloaded before. */
 async function requestIfChanged(client: WebClient, url: URL, before?: Download): Promise<Response | null> {
   const { etag, modified, final = before?.key } = before?.validators ?? {};
-  const headers = { ...(etag && { 'if-none-match': etag }), ...(modified && { 'if-modified-since': modified }) };
+  // An older file that is put back keeps its date, and is then "not modified since".
+  const since = before && !etag && isOld(before) ? undefined : modified;
+  const headers = { ...(etag && { 'if-none-match': etag }), ...(since && { 'if-modified-since': since }) };
   const response = await client.request(url, { headers });
   if (response.status !== 304) return response;
   await discard(response);
   // Behind a redirect there may now be another file, which is no newer than the first.
   return finalKeyOf(response) === final ? null : client.request(url);
+}
+
+/** True if the address still leads to the same place, and to no web page. It reads no content. */
+export async function leadsToFile(client: WebClient, url: URL, { key, validators }: Download): Promise<boolean> {
+  const response = await client.request(url);
+  await discard(response);
+  return finalKeyOf(response) === (validators.final ?? key) && !mediaTypeOf(response).includes('html');
 }
 
 export interface Downloaded {

@@ -13,28 +13,36 @@ export type Validators = Logged['validators'];
 export interface Download extends Logged {
   /** The keys of all sources that have listed it. */
   readonly starts: ReadonlySet<string>;
+  /** Its files each time that they have changed. The last are `files`. */
+  readonly history: readonly Logged['files'][];
 }
 
 /** An address may name a person, and its line outlives the removal of its file. */
 export const keyOf = (address: string): string => hash('sha256', address).slice(0, 32);
 
+export function withDownload(before: Download | undefined, event: Logged): Download {
+  const { starts = [], history = [] } = before ?? {};
+  const isSame = idsOf(event) === (before && idsOf(before));
+  const earlier = isSame ? history.slice(0, -1) : history;
+  return { ...event, starts: new Set([...starts, event.start]), history: [...earlier, event.files] };
+}
+
+const idsOf = ({ files }: Pick<Logged, 'files'>): string => files.map(({ id }) => id).join();
+
 /** The last download from each address, by its key. */
 export async function earlierDownloads(store: Store): Promise<Map<string, Download>> {
-  const last = new Map<string, Download>();
+  const events: Logged[] = [];
   for await (const { key } of store.list('runs/'))
-    for await (const event of eventsAt(store, key, /"event":"downloaded"/)) {
-      if (event.event !== 'downloaded') continue;
-      const before = last.get(event.key) ?? { ...event, starts: [] };
-      last.set(event.key, {
-        ...(event.time >= before.time ? event : before),
-        starts: new Set([...before.starts, event.start]),
-      });
-    }
+    for await (const event of eventsAt(store, key, /"event":"downloaded"/))
+      if (event.event === 'downloaded') events.push(event);
+  const last = new Map<string, Download>();
+  for (const event of events.sort((one, other) => Date.parse(one.time) - Date.parse(other.time)))
+    last.set(event.key, withDownload(last.get(event.key), event));
   return last;
 }
 
 /** For an address that no list has any more. Null if it gave no file. */
-export function entryOf({ key, files: [file] }: Download): WebEntry | null {
+export function entryOf({ key, listed, files: [file] }: Download): WebEntry | null {
   // The path of a file in a ZIP file goes on after the address.
   const parts = file?.path.split('/') ?? [];
   const end = parts.findLastIndex((_, at) => keyOf(parts.slice(0, at + 1).join('/')) === key) + 1;
@@ -46,19 +54,21 @@ export function entryOf({ key, files: [file] }: Download): WebEntry | null {
       .slice(0, end - parts.length || undefined)
       .join('/'),
   );
-  return { address, url: new URL(address), name, folder: dir };
+  const forms = { isFramed: listed !== undefined, mayBePage: file.name.endsWith('.html') };
+  return { address, url: new URL(address), name, folder: dir, ...forms };
 }
 
-const [week, year] = [7 * 86_400_000, 366 * 86_400_000];
+/** A day less than a week, so that a weekly update which starts a minute early still finds it old. */
+const [week, year] = [6 * 86_400_000, 366 * 86_400_000];
 
-const isOld = ({ time }: Download): boolean => Date.now() - Date.parse(time) > week;
+export const isOld = ({ time }: Download): boolean => Date.now() - Date.parse(time) > week;
 
 const hasValidators = ({ etag, modified, words }: Validators): boolean => !!(etag ?? modified ?? words);
 
 /** A file that is made anew for each request must not fill the logs. */
 export function tellsMore(now: Pick<Logged, 'files' | 'validators' | 'listed'>, before: Download): boolean {
   const factsOf = ({ files, listed, validators: { etag, modified, final, words } }: typeof now): string =>
-    JSON.stringify([files.map(({ id }) => id), etag, modified, final, words, listed?.day, listed?.kind, listed?.stamp]);
+    JSON.stringify([idsOf({ files }), etag, modified, final, words, listed?.day, listed?.kind, listed?.stamp]);
   return isOld(before) || factsOf(now) !== factsOf(before);
 }
 

@@ -1,126 +1,178 @@
-// Finds out which of the files that web sources have brought they still have.
+// Finds out which of the files that web sources have brought their publishers still show.
 import { type Download, entryOf, keyOf } from './earlier-downloads.ts';
 import type { Chosen } from './list-address.ts';
 import type { WebEntry } from './source.ts';
-import { discard, type WebClient } from './web/client.ts';
 import { DownloadError } from './web/failures.ts';
 
 /** `start` is the address that the user gave. */
-export type WebDocument = WebEntry & { readonly start: string };
+export type WebDocument = WebEntry & {
+  readonly start: string;
+  /** Its source lists it, but a filter or a limit leaves it out. */
+  readonly isLeftOut?: boolean;
+  /** It is only compared with the file that it gave before. Another one is not imported. */
+  readonly isUnwanted?: boolean;
+};
 
-/** What an address has said of its file. `deleted` is the mark of an agenda system. */
-type Answer = 'there' | 'failed' | 'vanished' | 'deleted';
+/** What an address gives. `refusal` is any answer but a document, and `deleted` the mark of an agenda system. */
+type Reply = 'file' | 'nothing' | 'refusal' | 'deleted';
 
-const isGone = (answer?: Answer): answer is 'vanished' | 'deleted' => answer === 'vanished' || answer === 'deleted';
-
-export function answerOf(error: unknown): Answer {
+/** Undefined if the publisher has not answered. */
+export function replyOf(error: unknown): Reply | undefined {
   if (!(error instanceof DownloadError)) throw error;
-  return error.status === 404 || error.status === 410 ? 'vanished' : 'failed';
+  if (error.status === 404 || error.status === 410) return 'nothing';
+  return ['not_found', 'sign_in', 'needs_javascript', 'not_a_document'].includes(error.code) ? 'refusal' : undefined;
 }
 
-interface HeldFile {
+/** A file at one of the addresses that have given it. */
+interface Place {
+  /** `other`: the address has since given other files, whose ids are `followers`. Undefined if nobody can tell. */
+  readonly reply: Exclude<Reply, 'refusal'> | 'other' | undefined;
+  readonly followers: readonly string[];
+  /** Undefined if the part of the list that would have it was not read. */
+  readonly isLinked: boolean | undefined;
+  /** An agenda system may still serve what it has deleted. */
+  readonly needsLink: boolean;
+}
+
+export interface HeldFile {
   readonly id: string;
   readonly path: string;
-  /** An `unlisted` file has lost its link, but its own address does not say that it is gone. */
-  readonly state: 'kept' | 'unlisted' | 'vanished' | 'deleted';
+  readonly places: readonly Place[];
+  /** This run has found it again at an address that had gone on to another file. */
+  readonly isPutBack: boolean;
 }
 
-/** What has become of the files that a given address has brought. */
-export interface Held {
-  readonly address: string;
-  readonly files: readonly HeldFile[];
+export type Sighting = 'shown' | 'gone' | 'unknown';
+
+/** `isReused` tells whether one of the files that have followed it at an address is its body's next meeting. */
+export function sightingOf({ places }: HeldFile, isReused: (followers: readonly string[]) => boolean): Sighting {
+  if (places.some(({ reply }) => reply === 'file')) return 'shown';
+  if (places.some(({ reply }) => reply === undefined)) return 'unknown';
+  return places.every(({ followers }) => isReused(followers)) ? 'shown' : 'gone';
 }
 
 /** Its maps and sets go by the keys of addresses. */
 export class Holdings {
-  /** Earlier downloads that no list has. Unlisted is not gone, so their own addresses are asked. */
-  readonly unlisted = new Map<string, WebDocument>();
-  readonly answers = new Map<string, Answer>();
-  /** The unlisted ones whose list was read whole. */
-  readonly #unlinked = new Set<string>();
-  readonly #listed = new Set<string>();
-  readonly #starts: string[] = [];
-  readonly #client: WebClient;
+  /** The addresses that the user gave. */
+  readonly starts: string[] = [];
+  readonly #replies = new Map<string, Reply | undefined>();
+  readonly #links = new Map<string, boolean>();
+  /** Those that no list wants, and that have to be asked. */
+  readonly #unlisted = new Map<string, WebDocument>();
+  /** Those that have left a list which was in order. A refusal from any other may be an outage. */
+  readonly #dropped = new Set<string>();
+  readonly #putBack = new Set<string>();
   readonly #earlier: ReadonlyMap<string, Download>;
+  readonly #canWait: (download: Download) => boolean;
 
-  /** `earlier` also gets the downloads of this run. */
-  constructor(client: WebClient, earlier: ReadonlyMap<string, Download>) {
-    this.#client = client;
+  /** `earlier` also gets the downloads of this run. `canWait` is true of one that has been compared this week. */
+  constructor(earlier: ReadonlyMap<string, Download>, canWait: (download: Download) => boolean) {
     this.#earlier = earlier;
+    this.#canWait = canWait;
   }
 
   noteListing(start: string, { entries, leftOut, withdrawn = [], covers, gaps, isComplete }: Chosen): void {
-    this.#starts.push(start);
-    for (const address of withdrawn) this.answers.set(keyOf(address), 'deleted');
-    const known = new Set([...withdrawn, ...leftOut.map(({ address }) => address)].map(keyOf));
-    // A list that is down says nothing of its files, and one that is short on purpose has not missed them.
-    const isSystem = [...entries, ...leftOut].some(({ supplied }) => supplied);
+    this.starts.push(start);
+    for (const { address } of [...entries, ...leftOut]) this.#links.set(keyOf(address), true);
     const isEmpty = gaps.some(({ code }) => code === 'no_documents' || code === 'no_minutes');
-    const hasAnswered = entries.length > 0 ? gaps.length > 0 : isEmpty;
-    for (const download of isComplete || hasAnswered ? this.#earlierAt(start) : []) {
-      const { key, listed } = download;
-      if (known.has(key) || (listed && !covers?.(listed))) continue;
+    // A list that is down says nothing of its files.
+    if (!isComplete && entries.length === 0 && !isEmpty) return;
+    const isSystem = [...entries, ...leftOut].some(({ supplied }) => supplied);
+    const isInOrder = gaps.every(({ code }) => code !== 'unavailable');
+    const [others, hidden] = [
+      new Map(leftOut.map((each) => [keyOf(each.address), each])),
+      new Set(withdrawn.map(keyOf)),
+    ];
+    for (const download of this.#earlierAt(start)) {
+      const { key, listed, validators } = download;
+      const other = others.get(key);
+      if (!other && this.#links.get(key)) continue;
+      // A list that is short on purpose has not missed it.
+      const isCovered = (isComplete || gaps.length > 0) && (!listed || !!covers?.(listed));
+      const isAlike = other ? !listed || (other.kind === listed.kind && other.stamp === listed.stamp) : !isCovered;
+      const isMissed = !other && isCovered && isComplete;
       // A document that was made from the replies of an agenda system has no address of its own to ask.
-      if (isComplete && isSystem && listed && download.validators.words) this.answers.set(key, 'vanished');
-      else {
-        const entry = entryOf(download);
-        if (entry) this.unlisted.set(key, { ...entry, start });
-        if (isComplete) this.#unlinked.add(key);
-      }
+      const entry = other ?? (listed && validators.words ? null : entryOf(download));
+      const isUnwanted = !!other && ![listed?.kind, 'minutes', undefined].includes(other.kind);
+      if (isMissed) this.#links.set(key, false);
+      if (isMissed || (!other && isCovered && isInOrder && !listed)) this.#dropped.add(key);
+      if (hidden.has(key)) this.#replies.set(key, 'deleted');
+      else if (isAlike && this.#canWait(download)) this.#replies.set(key, 'file');
+      else if (entry) this.#unlisted.set(key, { ...entry, start, isLeftOut: !!other, isUnwanted });
+      else if (isMissed && isSystem) this.#replies.set(key, 'nothing');
     }
   }
 
-  /** Call it after the last listing, with the keys of the entries of all. */
-  noteListed(keys: Iterable<string>): void {
-    for (const key of keys) {
-      this.#listed.add(key);
-      for (const each of [this.unlisted, this.#unlinked, this.answers]) each.delete(key);
+  isOwn({ key }: Download): boolean {
+    return this.#links.has(key) || this.#unlisted.has(key);
+  }
+
+  noteReply(key: string, reply: Reply | undefined): void {
+    this.#replies.set(key, reply);
+  }
+
+  /** Call it before `earlier` gets a download. */
+  noteFiles(key: string, ids: readonly string[]): void {
+    const { files = [], history = [] } = this.#earlier.get(key) ?? {};
+    for (const { id } of history.flat())
+      if (ids.includes(id) && !files.some((each) => each.id === id)) this.#putBack.add(id);
+  }
+
+  /** Call it when the wanted entries have had their turn. Gives the other addresses that may still have a missing file. */
+  *toAsk(): Iterable<WebDocument> {
+    const missing = (): Map<string, HeldFile> =>
+      new Map(this.#files().flatMap((file) => (sightingOf(file, () => false) === 'shown' ? [] : [[file.id, file]])));
+    const unseen = missing();
+    for (const [key, document] of this.#unlisted)
+      if (!this.#replies.has(key) && this.#earlier.get(key)?.files.some(({ id }) => unseen.has(id))) yield document;
+    const own = new Set(this.starts.flatMap((start) => this.#earlierAt(start)));
+    const [ids, lost] = [new Set([...own].flatMap(({ history }) => history.flat().map(({ id }) => id))), missing()];
+    const isLost = ({ id }: { readonly id: string }): boolean =>
+      ids.has(id) && !!lost.get(id)?.places.some(({ reply }) => reply);
+    for (const download of this.#earlier.values()) {
+      const entry = !own.has(download) && download.files.some(isLost) && entryOf(download);
+      if (!entry) continue;
+      this.#dropped.add(download.key);
+      yield { ...entry, start: '', isUnwanted: true };
     }
   }
 
-  /** The ids of the files that a source has been seen to have. */
-  present(): Set<string> {
-    // An unlisted page was not read, so it may be an error page. An agenda system may still serve what it has deleted.
-    const needsList = (download?: Download): boolean => !!(download?.validators.words ?? download?.listed);
-    const counts = (key: string): boolean => this.#listed.has(key) || !needsList(this.#earlier.get(key));
-    return this.#idsAt((key) => this.answers.get(key) === 'there' && counts(key));
+  /** All that a given address has ever brought. Call it after the downloads. */
+  filesAt(start: string): HeldFile[] {
+    const own = new Set(this.#earlierAt(start).flatMap(({ history }) => history.flat().map(({ id }) => id)));
+    return this.#files().filter(({ id }) => own.has(id));
   }
 
-  /** Call it after the downloads. A file has not vanished while another of its addresses may have it. */
-  async bySource(): Promise<Held[]> {
-    const kept = this.#idsAt((key) => this.#listed.has(key) && !isGone(this.answers.get(key)));
-    const lost = this.#idsAt((key) => isGone(this.answers.get(key))).difference(kept);
-    for (const [key, download] of this.#earlier) {
-      const entry = download.files.some(({ id }) => lost.has(id)) && entryOf(download);
-      if (entry && !this.answers.has(key))
-        this.answers.set(key, await this.ask(entry).then(() => 'there' as const, answerOf));
-    }
-    const elsewhere = this.#idsAt((key) => !isGone(this.answers.get(key)));
-    const stateOf = (id: string, key: string): HeldFile['state'] => {
-      const answer = this.answers.get(key);
-      if (isGone(answer)) return elsewhere.has(id) ? 'kept' : answer;
-      return this.#unlinked.has(key) && !kept.has(id) ? 'unlisted' : 'kept';
-    };
-    return this.#starts.map((address) => {
-      const files = this.#earlierAt(address).flatMap(({ key, files }) =>
-        files.map(({ id, relative }) => [id, { id, path: relative, state: stateOf(id, key) }] as const),
-      );
-      return { address, files: [...new Map(files).values()] };
+  #files(): HeldFile[] {
+    // A site that gives no file at all may have shut programs out.
+    const isServing = this.#replies.values().some((reply) => reply === 'file');
+    const all = [...this.#earlier.values()].flatMap(({ key, history, files, listed }) => {
+      const said = this.#replies.get(key);
+      const own = said !== 'refusal' ? said : isServing && this.#dropped.has(key) ? 'nothing' : undefined;
+      const turns = new Map(history.flatMap((turn, at) => turn.map((file) => [file.id, { file, at }] as const)));
+      return Array.from(turns, ([id, { file, at }]) => {
+        const next = history[at + 1];
+        const later = next ? [...next, ...files].map((each) => each.id) : [];
+        const followers = [...new Set(later).difference(new Set(history[at]?.map((each) => each.id)))];
+        // What has followed it may have been removed from the archive, and then nobody knows what that was.
+        const reply = next ? (later.length > 0 ? 'other' : undefined) : own;
+        const place: Place = { reply, followers, isLinked: this.#links.get(key), needsLink: !!listed };
+        return { id, path: file.relative, place };
+      });
     });
+    return Array.from(
+      Map.groupBy(all, ({ id }) => id),
+      ([id, own]) => ({
+        id,
+        path: own.at(-1)?.path ?? '',
+        places: own.map(({ place }) => place),
+        isPutBack: this.#putBack.has(id),
+      }),
+    );
   }
 
   #earlierAt(start: string): Download[] {
     const key = keyOf(start);
     return [...this.#earlier.values()].filter(({ starts }) => starts.has(key));
-  }
-
-  #idsAt(isWanted: (key: string) => boolean): Set<string> {
-    return new Set(
-      [...this.#earlier.values()].flatMap(({ key, files }) => (isWanted(key) ? files.map(({ id }) => id) : [])),
-    );
-  }
-
-  async ask({ url }: WebEntry): Promise<void> {
-    await discard(await this.#client.request(url));
   }
 }

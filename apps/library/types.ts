@@ -179,8 +179,8 @@ export interface ImportReport {
   }[];
   /** The pages and documents that could not be downloaded. They are not counted in `failed`. */
   readonly failedDownloads?: readonly FailedDownload[];
-  /** Earlier versions that are back in the place of the last one, which still counts. */
-  readonly restored?: readonly { readonly id: string; readonly path: string }[];
+  /** Earlier versions that are back in the place of the last one, which still counts unless its publisher has put it back. */
+  readonly restored?: readonly { readonly id: string; readonly path: string; readonly counts?: true }[];
   /** Files that have a new name or folder. */
   readonly renamed?: readonly { readonly id: string; readonly from: string; readonly to: string }[];
   /** Files that are no longer in the imported folders. They stay in the archive. */

@@ -32,6 +32,12 @@ const losses = {
   },
   missing: { code: 'missing', message: 'It has vanished with most others, and stays as it was.' },
 };
+const unchecked = {
+  code: 'unchecked',
+  message: 'For a month, no update could tell whether its publisher still shows it.',
+  advice: 'Look for it on the site. To withdraw it, run `minutebook publication --id ID --needs-approval`.',
+  isAlarm: true,
+};
 const copying = { code: 'copying', message: 'It is incomplete or still being copied. A later update takes it.' };
 const nothingThere = {
   code: 'no_documents',
@@ -94,13 +100,18 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
       const advice = `To choose between them, run \`minutebook versions ${id.slice(0, 12)}\`.`;
       return [{ code: 'lost_items', message, advice, path: name, document: id }];
     }),
-    ...(report.restored ?? []).map(({ id, path }) => ({
+    ...(report.restored ?? []).map(({ id, path, counts }) => ({
       code: 'restored',
-      message: 'An earlier version is back in its place, but the later one still counts.',
-      advice: `To let it count, run \`minutebook versions order ${id.slice(0, 12)}\`.`,
+      ...(counts
+        ? { message: 'Its publisher shows this version instead of the last one, so it counts now.' }
+        : {
+            message: 'An earlier version is back in its place, but the later one still counts.',
+            advice: `To let it count, run \`minutebook versions order ${id.slice(0, 12)}\`.`,
+          }),
       path,
       document: id,
     })),
+    ...(report.unchecked ?? []).map(({ id, path }) => ({ ...unchecked, path, document: id })),
     ...downloads.map(({ address, isGap, ...failure }) => ({
       ...failure,
       ...(address !== place.place && { path: address }),

@@ -85,6 +85,7 @@ export async function rememberPlace(store: Store, given: NewPlace): Promise<Plac
       const { formatVersion, subfolders } = stored ?? ({ formatVersion: 2, subfolders: undefined } as const);
       place = {
         keepsPublic: earlier?.keepsPublic,
+        unseen: earlier?.unseen,
         ...given,
         id,
         home,

@@ -13,10 +13,11 @@ const daysAgo = (days: number): string => new Date(Date.now() - days * dayMillis
 /** A source has this stamp once an import or an update of this week has gone through its whole list. */
 export const weekStamp = (): string => digestOf('week', Math.floor(Date.now() / (weekDays * dayMilliseconds)));
 
-export function economyOf(source: Place | undefined): Pick<WebOptions, 'quick' | 'trustsStamps'> {
-  if (!source?.stamps.includes(weekStamp())) return {};
+export function economyOf(source: Place | undefined): Pick<WebOptions, 'quick' | 'trustsStamps' | 'unseen'> {
+  const unseen = Object.keys(source?.unseen ?? {});
+  if (!source?.stamps.includes(weekStamp())) return { unseen };
   // What could not be listed or downloaded may be of any age.
   const isWhole = source.last?.problems.every(({ document, stamp }) => document ?? stamp);
   const quick = { meetingsFrom: daysAgo(recentDays), changedFrom: daysAgo(weekDays + 1) };
-  return { trustsStamps: true, quick: isWhole ? quick : undefined };
+  return { unseen, trustsStamps: true, quick: isWhole ? quick : undefined };
 }

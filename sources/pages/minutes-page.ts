@@ -60,7 +60,7 @@ function extendsAddress(url: URL, first: URL): boolean {
 /** Rejects with a DownloadError if a further page cannot be read. `onPart` gets the address of each. */
 export async function wholeMinutes(
   first: LinkedPage,
-  context: WebContext,
+  context: Pick<WebContext, 'client' | 'converter'>,
   onPart: (url: URL) => void,
 ): Promise<Pick<WebEntry, 'page' | 'content'>> {
   const [parts, start] = [[first], new URL(first.address)];
@@ -96,7 +96,7 @@ export async function wholeMinutes(
   };
 }
 
-async function joined(pages: readonly LinkedPage[], { client }: WebContext): Promise<Content> {
+async function joined(pages: readonly LinkedPage[], { client }: Pick<WebContext, 'client'>): Promise<Content> {
   const converter = await acquireConverter();
   try {
     const parts = pages.map(({ address, digest }) => ({ address, digest, path: converter.temporaryFile() }));

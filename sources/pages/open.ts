@@ -20,7 +20,7 @@ interface Opened {
 /** Rejects with a DownloadError. */
 export async function open(
   { url, link }: Pick<Lead, 'url' | 'link'>,
-  { client, converter }: WebContext,
+  { client, converter }: Pick<WebContext, 'client' | 'converter'>,
 ): Promise<Opened> {
   const response = await client.request(url);
   const [final, type, name] = [new URL(response.url), mediaTypeOf(response), sentNameOf(response)];

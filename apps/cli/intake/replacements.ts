@@ -35,15 +35,18 @@ const short = (id: string): string => id.slice(0, shownDigits);
 const maxNamed = 5;
 
 export function sourceChangeLines(changes: SourceChanges): string[] {
-  const { replacements = [], restored = [], renamed = [], gone: all = [] } = changes;
+  const { replacements = [], restored = [], renamed = [], unchecked = [], gone: all = [] } = changes;
   const gone = all.filter(({ state }) => state !== 'taken-down');
   const names = gone.slice(0, maxNamed).map(({ id, path }) => `${oneLine(path)} (${short(id)})`);
   return [
     ...replacements.flatMap(replacementLines),
-    ...restored.map(
-      ({ id, path }) =>
-        `${pc.yellow('warning')} ${oneLine(path)} is an earlier version again, but the later one still counts. To let it count: minutebook versions order ${short(id)}`,
+    ...restored.map(({ id, path, counts }) =>
+      counts
+        ? `Its publisher shows ${oneLine(path)} (${short(id)}) instead of the last version, so it counts now.`
+        : `${pc.yellow('warning')} ${oneLine(path)} is an earlier version again, but the later one still counts. To let it count: minutebook versions order ${short(id)}`,
     ),
+    unchecked.length > 0 &&
+      `${pc.yellow('warning')} For a month, nobody could tell whether the publisher still shows ${counted(unchecked.length, 'file')}. \`minutebook sources\` lists them.`,
     ...renamed.slice(0, maxNamed).map(({ from, to }) => `${oneLine(from)} is now called ${oneLine(to)}.`),
     renamed.length > maxNamed && `${counted(renamed.length, 'file')} in all have new names.`,
     ...all

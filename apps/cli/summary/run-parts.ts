@@ -127,7 +127,7 @@ export function warningParts(end: Ended, settings: Settings): Part[] {
         [replacements.filter(({ earlierNames }) => earlierNames).length, 'file', 'replaced'],
         [replacements.filter(({ earlierNames }) => !earlierNames).length, 'file', 'now stored twice'],
         [replacements.flatMap(({ notCarried = [] }) => notCarried).length, 'correction', pc.yellow('not carried over')],
-        [report.restored?.length, 'earlier version', pc.yellow('back but not counted')],
+        [report.restored?.filter(({ counts }) => !counts).length, 'earlier version', pc.yellow('back but not counted')],
         [renamed.length, 'file', 'renamed'],
         [gone.length, 'file', 'gone but kept'],
       )}.`,

@@ -138,15 +138,16 @@ async function withDownloads(
   hasFinished: boolean,
 ): Promise<CompletedRun> {
   const { followTakeDowns } = await import('#operations/updates/take-downs.ts');
-  const losses = hasFinished ? await followTakeDowns(context, web.holdings) : { gone: [], failures: [] };
-  const [gone, failedDownloads] = [
-    [...(run.report.gone ?? []), ...losses.gone],
-    [...web.failures, ...losses.failures],
-  ];
-  return {
-    ...run,
-    report: { ...run.report, ...(failedDownloads.length > 0 && { failedDownloads }), ...(gone.length > 0 && { gone }) },
-  };
+  const losses = hasFinished ? await followTakeDowns(context, web.holdings) : [];
+  const { gone = [], restored = [], ...report } = run.report;
+  const counting = losses.flatMap((each) => each.restored ?? []);
+  const lists = Object.entries({
+    failedDownloads: [...web.failures, ...losses.flatMap((each) => each.failedDownloads ?? [])],
+    gone: [...gone, ...losses.flatMap((each) => each.gone ?? [])],
+    restored: [...restored.filter(({ id }) => !counting.some((each) => each.id === id)), ...counting],
+    unchecked: losses.flatMap((each) => each.unchecked ?? []),
+  });
+  return { ...run, report: { ...report, ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) } };
 }
 
 function keptOptionsWarnings(outcomes: readonly Outcome[]): Warning[] {

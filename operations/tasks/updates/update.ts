@@ -110,7 +110,8 @@ async function importAll(
     });
     signal.throwIfAborted();
     waiting.delete(source);
-    const mayHide = result.replaced || result.problems.some(({ code, isNew }) => isNew && code === 'taken_down');
+    const mayHide =
+      result.replaced || result.problems.some(({ code, isNew }) => isNew && ['taken_down', 'restored'].includes(code));
     if (waiting.size > 0 && mayHide) await writer.write();
     else if (waiting.size > 0 && result.count > 0) writer.writeSoon();
     return result;

@@ -1,6 +1,6 @@
 // Marks the files that their publisher has taken down. Each mark is an empty object, so one listing gives them all.
 //
-//   take-downs/<id>/<digest of the source's address>.<milliseconds>
+//   take-downs/<id>/<digest of the source's address>.<milliseconds>[.earlier]
 import { markFormat9 } from '../objects/format.ts';
 import type { Store } from '../objects/store.ts';
 import { noteEdit } from './recent.ts';
@@ -11,6 +11,8 @@ export interface TakeDown {
   readonly source: string;
   /** ISO 8601. Only a later approval makes the file public again. */
   readonly time: string;
+  /** Another version had taken its place by then. */
+  readonly wasReplaced: boolean;
 }
 
 /** The copy that a sync program has made of a mark counts too. */
@@ -18,14 +20,18 @@ export async function readTakeDowns(store: Store): Promise<TakeDown[]> {
   return Array.fromAsync(store.list('take-downs/', { strays: true }), ({ key }) => {
     const [, file = '', name = ''] = key.split('/');
     const [, source = '', milliseconds = 0] = /([0-9a-f]{32})\.(\d{1,14})/.exec(name) ?? [];
-    return { key, file, source, time: new Date(Number(milliseconds)).toISOString() };
+    const time = new Date(Number(milliseconds)).toISOString();
+    return { key, file, source, time, wasReplaced: name.includes('.earlier') };
   }).then((all) => all.filter(({ source }) => source !== ''));
 }
 
-export async function takeDown(store: Store, file: string, source: string): Promise<void> {
+export async function takeDown(store: Store, file: string, source: string, wasReplaced = false): Promise<void> {
   // An earlier release would publish the file.
   await markFormat9(store);
-  await store.putIfAbsent(`take-downs/${file}/${source}.${Date.now()}`, new Uint8Array());
+  await store.putIfAbsent(
+    `take-downs/${file}/${source}.${Date.now()}${wasReplaced ? '.earlier' : ''}`,
+    new Uint8Array(),
+  );
   await noteEdit(store, file);
 }
 
