@@ -33,6 +33,7 @@ import { type DocumentRows, hasRepeatedIds } from './rows/record-rows.ts';
 import { passagesEntry } from './search/indexed-item.ts';
 import { languageOf, openSearchIndex, type SearchIndex } from './search/search-index.ts';
 import { recordTables } from './tables/tables.ts';
+import { writePrinted } from './versions/printed.ts';
 import { placementsOf } from './versions/replacing.ts';
 import { writeArrivals, writeStoredVersions } from './versions/tables.ts';
 
@@ -62,11 +63,9 @@ export async function writeChanges(
     onProgress,
   );
   if (changes.versions) {
-    await writeArrivals(
-      db,
-      store,
-      incoming.map(({ id }) => id),
-    );
+    const ids = incoming.map(({ id }) => id);
+    await writeArrivals(db, store, ids);
+    await writePrinted(db, store, ids);
     stale.push(...placementsOf(db, writeStoredVersions(db, changes.versions)));
   }
   beforeLinks();

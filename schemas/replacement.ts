@@ -6,13 +6,30 @@ export const lostItems = z
   .describe('the numbers of items, if it has at most half of those of the version before it');
 export type LostItems = z.infer<typeof lostItems>;
 
+export const lostCorrection = z.strictObject({
+  document: z.string().describe('the earlier version that has it'),
+  correction: z.int().describe('its number there'),
+  key: z.string().describe('names it in a request to dismiss it'),
+  subject: z.string().describe('the role of the fact, or `review`, `line` or `sum`'),
+  quote: z.string().describe('the words that it was made on'),
+  values: z.array(z.string()).describe('those that it set'),
+});
+export type LostCorrection = z.infer<typeof lostCorrection>;
+
+const named = z.strictObject({ id: z.string(), path: z.string() });
+
+export const unorderedVersions = named
+  .extend({ others: z.array(named) })
+  .describe('versions that came together, of which nothing tells the last; none is public until a person chooses');
+export type UnorderedVersions = z.infer<typeof unorderedVersions>;
+
 export const replacement = z.strictObject({
   name: z.string().describe('name of the imported file or folder'),
   id: z.string().describe('the new document'),
   replaces: z.array(z.string()).describe('the earlier documents, which stay in the store until they are removed'),
   earlierNames: z.array(z.string()).optional().describe('theirs, in that order, if the new document has taken over'),
   notCarried: z
-    .array(z.strictObject({ document: z.string(), correction: z.int() }))
+    .array(lostCorrection)
     .optional()
     .describe('the corrections of earlier documents that the new one lacks; omitted if none'),
   lostItems: lostItems.optional(),
@@ -49,6 +66,7 @@ export interface RestoredFile {
 export interface SourceChanges {
   readonly replacements?: readonly Replacement[];
   readonly restored?: readonly RestoredFile[];
+  readonly unordered?: readonly UnorderedVersions[];
   readonly renamed?: readonly RenamedFile[];
   readonly gone?: readonly GoneFile[];
   /** Files from the web that could not be compared with their publisher's for a month. */

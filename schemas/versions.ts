@@ -1,22 +1,16 @@
 // The versions of a meeting as a user sees them, and what a user can do with them.
 import * as z from 'zod';
-import { lostItems } from './replacement.ts';
-
-export const lostCorrection = z.strictObject({
-  document: z.string().describe('the earlier version that has it'),
-  correction: z.int().describe('its number there'),
-  key: z.string().describe('names it in a request to dismiss it'),
-  subject: z.string().describe('the role of the fact, or `review`, `line` or `sum`'),
-  quote: z.string().describe('the words that it was made on'),
-  values: z.array(z.string()).describe('those that it set'),
-});
-export type LostCorrection = z.infer<typeof lostCorrection>;
+import { lostCorrection, lostItems } from './replacement.ts';
 
 export const meetingVersions = z.strictObject({
   id: z.string().describe('the document that was asked for'),
   versions: z
     .array(z.strictObject({ id: z.string(), path: z.string(), arrived: z.string().nullable(), items: z.int() }))
     .describe('only the last one counts'),
+  isUnordered: z.literal(true).optional().describe('nothing tells which is the last, so none is public'),
+  apart: z
+    .array(z.strictObject({ id: z.string(), path: z.string() }))
+    .describe('the documents of which a person has said that they are another meeting'),
   lostItems: lostItems.optional(),
   lostCorrections: z
     .array(lostCorrection)
@@ -30,6 +24,9 @@ export const versionRequest = z.discriminatedUnion('action', [
   z
     .strictObject({ action: z.literal('order'), ids: z.array(document).min(1).max(100) })
     .describe('puts them at the end of one list, in this order'),
+  z
+    .strictObject({ action: z.literal('join'), ids: z.array(document).length(2) })
+    .describe('makes their two meetings one, and so also undoes `take-out`'),
   z.strictObject({ action: z.literal('take-out'), id: document }).describe('makes it a meeting of its own'),
   z
     .strictObject({ action: z.literal('dismiss'), id: document, keys: z.array(z.string()).max(1000).optional() })

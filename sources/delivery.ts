@@ -195,6 +195,7 @@ export class WebDelivery {
       const sources = (listing?.sources ?? (isListed ? stored : [])).map((source) => ({
         ...source,
         address,
+        modified: got?.validators.modified,
         supplied,
       }));
       if (!isCounted) this.#done += 1;

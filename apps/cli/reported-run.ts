@@ -92,7 +92,7 @@ function exitCodeOfRun({ stop, report, outcomes, reportError }: Ended, { options
   return Math.max(
     modelCode,
     exitCodeOfDownloads(report.failedDownloads),
-    report.gone?.some(({ isNew }) => isNew) ? errorTable.partial.exitCode : 0,
+    report.unordered || report.gone?.some(({ isNew }) => isNew) ? errorTable.partial.exitCode : 0,
     exitCodeOfSkipped(report.skipped),
     report.replacements?.some(({ lostItems }) => lostItems) ? errorTable.partial.exitCode : 0,
     exitCodeOf(outcomes, options.strict ?? false),

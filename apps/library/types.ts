@@ -171,7 +171,15 @@ export interface ImportReport {
     readonly replaces: readonly string[];
     readonly earlierNames?: readonly string[] | undefined;
     /** The corrections of the earlier documents that the new one lacks. */
-    readonly notCarried?: readonly { readonly document: string; readonly correction: number }[] | undefined;
+    readonly notCarried?:
+      | readonly {
+          readonly document: string;
+          readonly correction: number;
+          readonly subject: string;
+          readonly quote: string;
+          readonly values: readonly string[];
+        }[]
+      | undefined;
     /** The numbers of items, if the new document has lost at least half. */
     readonly lostItems?: { readonly before: number; readonly now: number } | undefined;
     /** Text that was hidden is not found in the new document, so a person must check it. */
@@ -181,6 +189,12 @@ export interface ImportReport {
   readonly failedDownloads?: readonly FailedDownload[];
   /** Earlier versions that are back in the place of the last one, which still counts unless its publisher has put it back. */
   readonly restored?: readonly { readonly id: string; readonly path: string; readonly counts?: true }[];
+  /** Versions that came together, of which nothing tells the last. None is public until you choose one. */
+  readonly unordered?: readonly {
+    readonly id: string;
+    readonly path: string;
+    readonly others: readonly { readonly id: string; readonly path: string }[];
+  }[];
   /** Files that have a new name or folder. */
   readonly renamed?: readonly { readonly id: string; readonly from: string; readonly to: string }[];
   /** Files that are no longer in the imported folders. They stay in the archive. */

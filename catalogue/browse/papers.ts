@@ -72,6 +72,7 @@ export const listUnlinkedPapers = (db: DatabaseSync): { id: string; name: string
 const choice = z.strictObject({ id: z.string(), path: z.string(), title: text, body: text, date: text });
 export const choicesQuery = papersQuery.extend({
   q: z.string().max(200).default('').describe('words of a path, title, body or date'),
+  meetings: z.literal('true').optional().describe('for minutes, the other meetings instead of papers'),
 });
 export const choiceList = z.strictObject({ choices: z.array(choice) });
 export type ChoiceList = z.infer<typeof choiceList>;
@@ -79,16 +80,18 @@ export type ChoiceList = z.infer<typeof choiceList>;
 const maxChoices = 30;
 
 /** Meetings for a paper, and papers for minutes: first those in its folder, then the nearest in date. */
-export function listPaperChoices(db: DatabaseSync, { id, q }: z.infer<typeof choicesQuery>): ChoiceList {
+export function listPaperChoices(db: DatabaseSync, { id, q, meetings }: z.infer<typeof choicesQuery>): ChoiceList {
   const [own] = rowsOf<{ path: string }>(db, 'SELECT path FROM documents WHERE id = ?', id);
   const rows = rowsOf<z.infer<typeof choice>>(
     db,
     `SELECT d.id, d.path, m.title, ${shownBodyName('m')} AS body, m.date
       FROM documents d JOIN meetings m USING (id), documents od JOIN meetings om ON om.id = od.id
-      WHERE od.id = ? AND iif(od.kind IN ${paperKinds}, d.kind NOT IN ${paperKinds} AND m.id = m.meeting_key, d.kind IN ${paperKinds})
+      WHERE od.id = ?1 AND iif(od.kind IN ${paperKinds} OR ?2, d.kind NOT IN ${paperKinds} AND m.id = m.meeting_key, d.kind IN ${paperKinds})
+        AND NOT (?2 AND m.meeting_key = om.meeting_key)
       ORDER BY d.kind IN ${paperKinds} AND d.id IN (SELECT paper FROM paper_links),
         abs(julianday(m.date) - julianday(om.date)) NULLS LAST, d.path, d.id`,
     id,
+    Number(meetings !== undefined),
   );
   const wanted = keyWords(q);
   const found = rows.filter(({ id: _, ...fields }) => {

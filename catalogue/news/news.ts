@@ -7,7 +7,7 @@ import { rowsOf } from '../check-up/rows.ts';
 import { inOrganization, organizationField } from '../organizations.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting } from '../tables/views.ts';
-import { earlierVersions, lostItems } from '../versions/lists.ts';
+import { earlierVersions, lostItems, unorderedVersions } from '../versions/lists.ts';
 import type { FollowedSearch, News } from './schema.ts';
 import { hitsOf, stepsOf } from './timeline.ts';
 
@@ -59,6 +59,7 @@ export function newsOf(db: DatabaseSync, query: Query, followed: readonly Follow
       counts && awaitsApproval(standingOf({ answer }, { isApproved: !!cleared, isClosed: !!withheld })),
   );
   const byId = new Map(documents.map((document) => [document.id, document]));
+  const unordered = unorderedVersions(db).filter(({ id }) => byId.has(id));
   return {
     since,
     meetings: list(meetings, (id) => ({ business: businessOf(db, id) })),
@@ -68,6 +69,7 @@ export function newsOf(db: DatabaseSync, query: Query, followed: readonly Follow
       documents.filter(({ id }) => shortened.has(id)),
       (id) => ({ before: 0, now: 0, ...shortened.get(id) }),
     ),
+    unordered: { total: unordered.length, listed: unordered.slice(0, query.limit) },
     waiting: list(waiting, () => ({})),
     searches: fresh.length > 0 ? followed.flatMap((search) => newHits(db, search, byId, query.limit)) : [],
   };

@@ -2,8 +2,7 @@
 
 import * as z from 'zod';
 import { organizationFilter, shownOrganization } from '#schemas/organization.ts';
-import { lostItems } from '#schemas/replacement.ts';
-import { lostCorrection } from '#schemas/versions.ts';
+import { lostCorrection, lostItems, unorderedVersions } from '#schemas/replacement.ts';
 import { caseTimeline } from '../browse/cases.ts';
 import { itemsQuery } from '../browse/matching-items.ts';
 import { optionalText, pageSize } from '../browse/parameters.ts';
@@ -81,6 +80,7 @@ export const news = z.object({
   shortened: counted(meeting.extend(lostItems.shape)).describe(
     'all last versions with at most half the items of the one before, until a person has chosen',
   ),
+  unordered: counted(unorderedVersions).describe('all, new or not'),
   lostCorrections: counted(lostCorrection.extend({ id: z.string(), file: z.string() })).describe(
     'all that the last version `id` lacks, until they are redone or dismissed',
   ),

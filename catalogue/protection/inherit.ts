@@ -27,7 +27,7 @@ import { readPaperLinks } from '../links/papers/writing.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
 import { readMeetingParts } from '../versions/extract-files.ts';
-import { currentLists, doubtedVersions, earlierVersions, isOutOfUse } from '../versions/lists.ts';
+import { currentLists, doubtedVersions, earlierVersions, isOutOfUse, unorderedVersions } from '../versions/lists.ts';
 import { holdReturned } from '../versions/removed.ts';
 import { changeVersions, idsIn } from '../versions/repository.ts';
 import { arrivalOf, storedVersionsIn } from '../versions/tables.ts';
@@ -225,6 +225,8 @@ export async function inheritProtection(
     if (documents[id]) documents[id] = { ...documents[id], isTakenDown: true, awaits: 'approval' };
   for (const { id } of versions.filter(isOutOfUse))
     if (documents[id]) documents[id] = { ...documents[id], hold: 'superseded', awaits: undefined };
+  for (const { id } of await read(unorderedVersions))
+    if (documents[id]) documents[id] = { ...documents[id], hold: 'superseded', awaits: undefined, isUnordered: true };
   return { documents, inheritances };
 }
 

@@ -10,6 +10,12 @@ export interface Arrived {
   readonly file: string;
   readonly body: string | null;
   readonly date: string | null;
+  /** The date that it prints, and the name of its body. */
+  readonly printedDate: string | null;
+  readonly printedBody: string | null;
+  readonly scope: string | null;
+  /** 1 if a person has given it another date or body than it prints. */
+  readonly isOverruled: number;
   readonly characters: number;
   /** As in `arrivalOf`. */
   readonly run: string;
@@ -26,9 +32,9 @@ export interface Candidate {
   readonly later: Arrived;
   /**
    * They have page images in common and one meeting each, came to one place, had one name in different deliveries, or
-   * are only dated a few days or a year apart.
+   * are only dated a few days or a year apart. With `print`, a person's date or body hides that they print the same.
    */
-  readonly sign: 'pages' | 'place' | 'name' | 'days' | 'year';
+  readonly sign: 'pages' | 'place' | 'name' | 'days' | 'year' | 'print';
 }
 
 /** An old copy that arrives again stays as old as its first run. */
@@ -40,11 +46,12 @@ export function byArrival(one: Arrived, other: Arrived): number {
 export const readArrived = (db: DatabaseSync): Arrived[] =>
   rowsOf(
     db,
-    `SELECT id, d.file_id AS file, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run,
+    `SELECT id, d.file_id AS file, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run, m.scope,
+      coalesce(p.date, m.date) AS printedDate, coalesce(p.body, m.body) AS printedBody, p.document NOT NULL AS isOverruled,
       coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id AND kind <> 'again'), '') AS time,
       EXISTS (SELECT 1 FROM link_arrivals a WHERE a.file = d.file_id AND a.place = a.name AND a.kind <> 'again') AS isUpload,
       EXISTS (SELECT 1 FROM link_kinds WHERE document = d.id AND evidence ->> 'isGiven') AS isKindGiven
-      FROM meetings m JOIN documents d USING (id) ORDER BY m.date, id`,
+      FROM meetings m JOIN documents d USING (id) LEFT JOIN link_printed p ON p.document = d.id ORDER BY m.date, id`,
   );
 
 /** Each pair once, with its strongest sign. */
@@ -71,7 +78,7 @@ export function candidatesAmong(db: DatabaseSync, documents: readonly Arrived[])
     ({ earlier, later, sign }) =>
       earlier.run !== later.run && (earlier.date !== later.date || (sign === 'name' && later.isUpload === 1)),
   );
-  const all = [...nearYears(documents), ...weak, ...sharing('place'), ...rescans];
+  const all = [...nearYears(documents), ...weak, ...printedAlike(documents), ...sharing('place'), ...rescans];
   return [...new Map(all.map((each) => [[each.earlier.id, each.later.id].sort().join(), each])).values()];
 }
 
@@ -88,6 +95,27 @@ function pairsAt(documents: readonly Arrived[]): Omit<Candidate, 'sign'>[] {
     });
   });
 }
+
+function printedAlike(documents: readonly Arrived[]): Candidate[] {
+  const days = new Set(documents.flatMap(({ isOverruled, printedDate }) => (isOverruled && printedDate) || []));
+  const dated = documents.filter(({ printedDate }) => days.has(printedDate ?? ''));
+  return [...Map.groupBy(dated, ({ scope, printedDate }) => `${scope} ${printedDate}`).values()].flatMap((own) =>
+    own.sort(byArrival).flatMap((later, at) =>
+      own.slice(0, at).flatMap((earlier): Candidate | [] => {
+        const isHidden =
+          earlier.date !== later.date ||
+          (earlier.body !== later.body &&
+            earlier.printedBody === later.printedBody &&
+            earlier.isOverruled !== later.isOverruled);
+        return isHidden && earlier.file !== later.file ? { earlier, later, sign: 'print' } : [];
+      }),
+    ),
+  );
+}
+
+/** As a person has given it, or as they print it. */
+export const haveOneDay = ({ earlier, later }: Candidate): boolean =>
+  (['date', 'printedDate'] as const).some((field) => later[field] !== null && later[field] === earlier[field]);
 
 function nearDays(documents: readonly Arrived[]): Candidate[] {
   const dated = documents.filter(({ body, date }) => body !== null && date !== null);

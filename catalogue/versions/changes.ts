@@ -47,3 +47,13 @@ export function withoutRemoved(
   });
   return { ...stored, lists };
 }
+
+/** Forgets that a person has told any of these documents from any of the `others`. */
+export function withoutApart(
+  stored: StoredVersions,
+  ids: readonly string[],
+  others: readonly string[],
+): StoredVersions {
+  const joins = (pair: readonly string[]): boolean => [ids, others].every((own) => pair.some((id) => own.includes(id)));
+  return { ...stored, apart: stored.apart.filter((pair) => !joins(pair)) };
+}

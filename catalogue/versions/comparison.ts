@@ -25,6 +25,8 @@ export interface Content {
   readonly headings: readonly Heading[];
   /** The word pairs of its items, each as a number. */
   readonly shingles: ReadonlySet<number>;
+  /** Their words, without figures. */
+  readonly words: ReadonlySet<number>;
   /** The numbers in their text, such as amounts, dates and references. */
   readonly figures: ReadonlySet<string>;
 }
@@ -33,6 +35,8 @@ export interface Content {
 export interface Version {
   readonly id: string;
   readonly body: string | null;
+  /** The name of its body in the record, and the one that it prints if a person has given another. */
+  readonly names: readonly string[];
   /** The words of its title, which may name a committee that was not read as its body. */
   readonly title: string;
   /** It has no body, or one that meets on no other day: the name may be misread. */
@@ -53,6 +57,12 @@ export interface Version {
   readonly statusRank: number;
   /** Sorts by the import that first brought its file. */
   readonly arrival: string;
+  /** A time is empty if it is unknown. */
+  readonly file: Readonly<Record<'path' | 'createdAt' | 'savedAt', string>> & {
+    readonly failedPages: number;
+    readonly isScan: boolean;
+    readonly isRestricted: boolean;
+  };
   /** Different values of these indicate two meetings. */
   readonly header: Readonly<Record<'startTime' | 'number' | 'classification' | 'previousMeeting', string | null>> & {
     /** Those in its title. A number in words is often not read: "the One Hundred and Thirty-Fifth Meeting". */

@@ -1,10 +1,11 @@
 // Gives the ordered list of versions of each meeting: the stored one, with the documents that have come since.
 import type { DatabaseSync } from 'node:sqlite';
-import type { LostItems } from '#schemas/replacement.ts';
+import type { LostItems, UnorderedVersions } from '#schemas/replacement.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { paperKinds } from '../links/papers/documents.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { rules } from '../links/rules.ts';
+import { unorderedReason } from './order.ts';
 import { idsIn, orderedIn, type VersionList } from './repository.ts';
 import { arrivalOf, storedVersionsIn } from './tables.ts';
 
@@ -131,5 +132,20 @@ export function lostItems(db: DatabaseSync, earlier: readonly EarlierVersion[]):
       const isShorter = Number(own?.characters) < rules.sameText * Number(other?.characters);
       return before > 0 && 2 * now <= before && isShorter ? [[id, { before, now }] as const] : [];
     }),
+  );
+}
+
+/** The meetings whose versions came together and have no order. Whoever approves the first of them has chosen it. */
+export function unorderedVersions(db: DatabaseSync): UnorderedVersions[] {
+  const rows = rowsOf<Record<'id' | 'path' | 'first' | 'firstPath', string>>(
+    db,
+    `SELECT m.id, d.path, o.id AS first, o.path AS firstPath FROM meetings m CROSS JOIN documents d USING (id)
+      CROSS JOIN documents o ON o.id = m.superseded_by
+      WHERE m.version_reason = ? AND (NOT o.cleared OR o.publication_answer = 'already-public') ORDER BY o.path, d.path`,
+    unorderedReason,
+  );
+  return Array.from(
+    Map.groupBy(rows, ({ first }) => first),
+    ([id, own]) => ({ id, path: own[0]?.firstPath ?? '', others: own.map(({ id, path }) => ({ id, path })) }),
   );
 }

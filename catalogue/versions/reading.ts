@@ -4,6 +4,7 @@ import { isPaperKind } from '#schemas/papers.ts';
 import { isKindOfMeeting } from '../links/bodies/name-similarity.ts';
 import { slug } from '../links/names.ts';
 import { ordinalsIn } from '../links/ordinals.ts';
+import { isNamedDraft } from '../links/papers/names.ts';
 import { rules } from '../links/rules.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
@@ -19,7 +20,9 @@ export const statusRank = `10 * (d.kind = 'decision-list') +
 /** What `versionOf` needs of a meeting `m` and its document `d`. */
 export const versionColumns = `m.id, m.body, m.body_id, m.date, m.start_time, m.number, m.classification, m.previous_meeting,
   m.end_time, m.next_meeting, m.title, d.language, d.withheld_items, d.kind, ${statusRank} AS status_rank,
-  ${arrivalOf('d')} AS arrival`;
+  ${arrivalOf('d')} AS arrival, d.path, d.created_at, d.failed_pages, 2 * d.ocr_pages > d.pages AS is_scan, d.restricted,
+  (SELECT body FROM link_printed WHERE document = d.id) AS printed_body,
+  (SELECT min(saved) FROM link_arrivals WHERE file = d.file_id) AS saved_at`;
 
 interface Day {
   readonly date: string;
@@ -72,14 +75,26 @@ export function versionReader(db: DatabaseSync): VersionReader {
         isPaper: isPaperKind(row.kind),
         isExtract: () => !isPaperKind(row.kind) && hasOneItem(),
         hasWithheldItems,
+        names: [row.body, row.printed_body].flatMap((name) =>
+          name && !isKindOfMeeting(String(name)) ? String(name) : [],
+        ),
         title: String(row.title ?? ''),
         isStray: around.length === 0,
         isUnnamed: row.body === null || isKindOfMeeting(String(row.body)),
         bodies: once(() => new Set(bodies.all(id).map(({ body_id }) => String(body_id)))),
         isAgenda: row.kind === 'agenda',
         isLast: row.is_last === 1,
-        statusRank: Number(row.status_rank),
+        // A file that is named as a draft follows all others of its kind, whatever its pages say.
+        statusRank: Number(row.status_rank) + ((row.is_named_draft ?? isNamedDraft(String(row.path))) ? 5 : 0),
         arrival: String(row.arrival),
+        file: {
+          path: String(row.path),
+          createdAt: String(row.created_at ?? ''),
+          savedAt: String(row.saved_at ?? ''),
+          failedPages: Number(row.failed_pages),
+          isScan: row.is_scan === 1,
+          isRestricted: row.restricted === 1,
+        },
         header: {
           startTime: textOrNull(row.start_time),
           number: textOrNull(row.number),
@@ -142,7 +157,8 @@ function contentReader(db: DatabaseSync): (id: string) => Content {
   return (id) => {
     const rows = items.all(id);
     const text = textOf(rows.length > 0 ? rows : passages.all(id));
-    const words = numbered(text);
+    const printed = wordsOf(text, 'und');
+    const words = printed.map(numberOf);
     return {
       headings: rows
         .filter(({ level }) => level === 1)
@@ -155,6 +171,7 @@ function contentReader(db: DatabaseSync): (id: string) => Content {
           caseNumber: textOrNull(item.case_number),
         })),
       shingles: new Set(words.map((word, index) => pairOf(word, words[index + 1] ?? 0))),
+      words: new Set(words.filter((_, at) => !/\d/.test(printed[at] ?? ''))),
       figures: new Set(text.match(/(?<![\p{L}\d])\d[\d.,/-]{1,30}\d(?![\p{L}\d])/gu)),
     };
   };

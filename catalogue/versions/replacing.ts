@@ -4,11 +4,12 @@ import { rowsOf } from '../check-up/rows.ts';
 import type { Placement } from '../links/bodies/writing.ts';
 import { memoised } from '../memoised.ts';
 import { type Arrived, byArrival, candidatesAmong, readArrived } from './candidates.ts';
+import { judge } from './judge.ts';
+import { byPrecedence } from './order.ts';
 import { openCandidates } from './pairs.ts';
 import { type VersionReader, versionColumns } from './reading.ts';
 import { orderedIn } from './repository.ts';
 import { storedVersionsIn } from './tables.ts';
-import { verdictOn } from './verdict.ts';
 
 interface Pair {
   readonly earlier: string;
@@ -64,10 +65,17 @@ function findLinks(db: DatabaseSync, reader: VersionReader, { areCopies, areApar
     .flatMap(({ versions }) => versions.map(({ id, replacedBy = '' }) => ({ earlier: id, later: replacedBy })))
     .filter(({ earlier, later }) => byId.has(earlier) && byId.has(later));
   const known = new Set(stored.flatMap(({ earlier, later }) => [earlier + later, later + earlier]));
+  const replaced = new Set(stored.map(({ earlier }) => earlier));
   const judged = openCandidates(db, reader, candidatesAmong(db, documents)).flatMap((candidate) => {
     const [earlier, later] = [candidate.earlier.id, candidate.later.id];
-    const verdict = known.has(earlier + later) ? null : verdictOn(candidate, versionOf(earlier), versionOf(later));
-    return verdict ? { earlier, later, verdict } : [];
+    const found = known.has(earlier + later) ? null : judge(versionOf(later), versionOf(earlier), candidate);
+    if (found === null) return [];
+    const verdict = found.reason === null ? 'doubt' : 'successor';
+    // They lie in different places, so a draft that came later has not taken the place of its minutes.
+    if (candidate.sign !== 'print' || byPrecedence(versionOf(earlier), versionOf(later)) >= 0)
+      return { earlier, later, verdict };
+    replaced.add(later);
+    return { earlier: later, later: earlier, verdict };
   });
   const { sure = [], doubtful = [] } = Object.groupBy(
     [...stored.map((pair) => ({ ...pair, verdict: 'successor' })), ...judged],
@@ -77,7 +85,6 @@ function findLinks(db: DatabaseSync, reader: VersionReader, { areCopies, areApar
         ? 'sure'
         : 'doubtful',
   );
-  const replaced = new Set(stored.map(({ earlier }) => earlier));
   // The files of one run have no order of arrival.
   for (const { earlier, later } of sure)
     if (byId.get(earlier)?.run === byId.get(later)?.run && !replaced.has(later)) replaced.add(earlier);

@@ -1,14 +1,16 @@
 // Copies the arrivals of files and the stored lists of versions into the full catalogue.
 import type { DatabaseSync } from 'node:sqlite';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { readArrivals } from '#pipeline/store/records/arrivals.ts';
+import { readArrivals, readWhereabouts } from '#pipeline/store/records/arrivals.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { choicesIn, noVersions, type StoredVersions } from './repository.ts';
 
 export const versionDefinitions: readonly string[] = [
   // As `Arrival` describes them.
   `CREATE TABLE link_arrivals (file TEXT NOT NULL, kind TEXT NOT NULL, place TEXT NOT NULL, name TEXT NOT NULL,
-    run TEXT NOT NULL, delivery TEXT NOT NULL, time TEXT NOT NULL, PRIMARY KEY (file, kind, place)) STRICT`,
+    run TEXT NOT NULL, delivery TEXT NOT NULL, time TEXT NOT NULL, saved TEXT, PRIMARY KEY (file, kind, place)) STRICT`,
+  // What a document prints, where a person has given another value.
+  'CREATE TABLE link_printed (document TEXT PRIMARY KEY, date TEXT, body TEXT) STRICT',
   'CREATE TABLE link_stored_versions (json TEXT NOT NULL) STRICT',
   // `later` is the last of the files that have taken each other's place.
   `CREATE TABLE link_successions (earlier TEXT NOT NULL, later TEXT NOT NULL, is_sure INTEGER NOT NULL,
@@ -25,12 +27,15 @@ export async function writeArrivals(db: DatabaseSync, store: Store, incoming: re
   const sql = `${filesSql} WHERE id IN (SELECT value FROM json_each(?))`;
   const files = rowsOf<{ file: string }>(db, sql, JSON.stringify(incoming)).map(({ file }) => file);
   const arrivals = files.length > 0 ? await readArrivals(store, files) : [];
+  const whereabouts = await readWhereabouts(store, arrivals);
   db.prepare(
     `DELETE FROM link_arrivals WHERE file IN (SELECT value FROM json_each(?)) OR file NOT IN (${filesSql})`,
   ).run(JSON.stringify(files));
-  const add = db.prepare('INSERT OR IGNORE INTO link_arrivals VALUES (?, ?, ?, ?, ?, ?, ?)');
-  for (const { file, kind, place, name, run, delivery, time } of arrivals)
-    add.run(file, kind, place, name, run, delivery, time);
+  const add = db.prepare('INSERT OR IGNORE INTO link_arrivals VALUES (?, ?, ?, ?, ?, ?, ?, ?)');
+  for (const arrival of arrivals) {
+    const { file, kind, place, name, run, delivery, time } = arrival;
+    add.run(file, kind, place, name, run, delivery, time, whereabouts.get(arrival)?.saved ?? null);
+  }
 }
 
 export function storedVersionsIn(db: DatabaseSync): StoredVersions {

@@ -5,41 +5,30 @@ import type { Checked } from '#pipeline/public/protected-store.ts';
 import { isPaperKind } from '#schemas/papers.ts';
 import type { Placement } from '../links/bodies/writing.ts';
 import { documentAnchor, type LinkEdit } from '../links/edits/repository.ts';
-import { isNamedDraft } from '../links/papers/names.ts';
 import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
 import { entriesOfMeetings } from '../search/definitions.ts';
+import type { Version } from './comparison.ts';
+import { linkVersions, soleLink, type VersionLink } from './grouping.ts';
+import { replacedReason } from './judge.ts';
 import { haveSameVerdicts } from './pairs.ts';
 import { type Row, type VersionReader, versionColumns, versionReader } from './reading.ts';
 import { type Said, writeSuccessions } from './replacing.ts';
-import { linkVersions, soleLink, type VersionLink } from './same-day.ts';
 import { storedVersionsIn } from './tables.ts';
 
 export const preference =
   'status_rank, d.failed_pages, 2 * d.ocr_pages > d.pages, d.created_at DESC, d.characters DESC, d.id';
 
-/**
- * Of equally legible files, the later arrival comes first. A file that is named as a draft follows all others of its
- * kind, whatever its pages say. Public output has neither arrivals nor folders, and the website no file names.
- */
-function inOrder(rows: readonly Row[], checked?: Checked): Row[] {
-  const ranked = rows.map((row): Row => {
-    const known = checked?.[String(row.id)];
-    const isDraft = checked ? known?.isNamedDraft : isNamedDraft(String(row.path));
-    return {
-      ...row,
-      status_rank: Number(row.status_rank) + (isDraft ? 5 : 0),
-      arrival: known?.arrival ?? row.arrival ?? '',
-      is_last: Number(known?.filing !== undefined && !known.part?.isExtract && !isPaperKind(row.kind)),
-    };
-  });
-  return ranked.sort(
-    (one, other) =>
-      Number(one.status_rank) - Number(other.status_rank) ||
-      Number(one.failed_pages) - Number(other.failed_pages) ||
-      Number(one.is_scan) - Number(other.is_scan) ||
-      Number(String(one.arrival) < String(other.arrival)) - Number(String(one.arrival) > String(other.arrival)),
-  );
+/** Public output has neither arrivals nor folders, and the website no file names. */
+function asChecked(row: Row, checked?: Checked): Row {
+  const known = checked?.[String(row.id)];
+  const isLast = known?.filing !== undefined && !known.part?.isExtract && !isPaperKind(row.kind);
+  const facts = {
+    is_named_draft: Number(!!known?.isNamedDraft),
+    arrival: known?.arrival ?? '',
+    is_last: Number(isLast),
+  };
+  return checked ? { ...row, ...facts } : row;
 }
 
 const doubtWarning = 'its file may have replaced that of another meeting';
@@ -88,7 +77,7 @@ export function writeVersions(
       apart.size > 0 && withReplaced(one).some((own) => withReplaced(other).some((each) => areApart(own, each))),
   };
   const documents = db.prepare(
-    `SELECT ${versionColumns}, ${writtenColumns}, d.path, d.characters, d.failed_pages, 2 * d.ocr_pages > d.pages AS is_scan
+    `SELECT ${versionColumns}, ${writtenColumns}, d.characters
       FROM meetings m JOIN documents d ON d.id = m.id WHERE +m.scope IS ? AND m.date IS ?
         AND m.id NOT IN (SELECT earlier FROM link_successions WHERE is_sure) ORDER BY ${preference}`,
   );
@@ -96,7 +85,8 @@ export function writeVersions(
   const doubted = new Map(doubts.map(({ later, earlier }) => [later, String(earlier)]));
   const writeLink = linkWriter(db);
   const write = (rows: readonly Row[], isDated: boolean): void => {
-    const links = rows.length > 1 ? linkVersions(inOrder(rows, checked).map(reader.versionOf), isDated, said) : null;
+    const versionOf = (row: Row): Version => reader.versionOf(asChecked(row, checked));
+    const links = rows.length > 1 ? linkVersions(rows.map(versionOf), isDated, said) : null;
     for (const row of rows) {
       const link = links?.get(String(row.id)) ?? soleLink(String(row.id), isPaperKind(row.kind));
       const doubt = link.supersededBy === null ? doubted.get(row.id) : undefined;
@@ -113,7 +103,7 @@ export function writeVersions(
     writeLink(row, {
       supersededBy: String(row.successor),
       meetingKey: String(row.key),
-      reason: 'a later file has replaced it',
+      reason: replacedReason,
       rival: null,
       part: null,
       isExtract: row.is_extract === 1,

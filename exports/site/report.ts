@@ -9,7 +9,9 @@ import type { LeftOut, LeftOutReason, PublishReport, ReportedDocument } from './
 const approve = 'with `minutebook corrections clear ID` or in `minutebook review`';
 const lapsedAdvice = `The approval has lapsed, because words have changed. See and approve them ${approve}.`;
 
-const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | 'taken-down' | 'unanswered', string>> = {
+const advice: Readonly<
+  Record<LeftOutReason | 'unchecked' | 'needs-approval' | 'taken-down' | 'unanswered' | 'unordered', string>
+> = {
   unanswered: `Nobody has said whether the public may see its file. ${howToAnswer} Or approve it ${approve}.`,
   'not-cleared': `Not cleared for publication. Approve it ${approve}, or add --unreviewed.`,
   'needs-approval': `Its file needs approval, so not even --unreviewed publishes it. Approve it ${approve}.`,
@@ -19,6 +21,8 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | '
   'closed-document': 'Marked as closed, or restricted by its metadata.',
   'mask-unanchored':
     'Text that must be hidden was not found in the document, or minutes list the file as closed. Check it and decide in `minutebook review`, or see `minutebook corrections list ID`.',
+  unordered:
+    'It came with another version of its meeting, and nothing tells which is later. Choose one: `minutebook versions ID`.',
   superseded: 'Another version of the meeting counts instead.',
   filtered: 'Excluded by the filter.',
   'no-record': 'Not read yet, or reading failed. See `minutebook failures`.',
@@ -31,7 +35,8 @@ const advice: Readonly<Record<LeftOutReason | 'unchecked' | 'needs-approval' | '
 function causeOf(reason: keyof typeof advice): Pick<LeftOut, 'reason' | 'unchecked' | 'needsApproval' | 'unanswered'> {
   if (reason === 'unanswered') return { reason: 'not-cleared', unanswered: true };
   if (reason === 'unchecked') return { reason: 'not-cleared', unchecked: true };
-  if (reason === 'needs-approval' || reason === 'taken-down') return { reason: 'not-cleared', needsApproval: true };
+  if (reason === 'needs-approval' || reason === 'taken-down' || reason === 'unordered')
+    return { reason: 'not-cleared', needsApproval: true };
   return { reason };
 }
 

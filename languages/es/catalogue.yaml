@@ -9,6 +9,7 @@ assemblies: [asamblea, junta, pleno]
 qualifiers: [ordinaria, ordinario, extraordinaria, extraordinario, anual, constitutiva]
 annual: [anual]
 drafts: [borrador, proyecto, provisional, preliminar]
+revisions: [corregido, corregida, rectificada, revisada, definitiva, firmada, aprobada]
 documents: [acta]
 placeholders: [mes, año, día, fecha, nombre, título, insertar, aquí, plantilla, orden, acta, minuta, definitiva,
   definitivo, aprobada, copia, página]

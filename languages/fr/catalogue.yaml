@@ -11,6 +11,7 @@ assemblies: [assemblée]
 qualifiers: [ordinaire, extraordinaire, annuelle, constitutive]
 annual: [annuelle]
 drafts: [projet, brouillon, provisoire, ébauche, non-approuvé, version-de-travail]
+revisions: [corrigé, rectifié, modifié, définitif, signé, approuvé]
 documents: [pv, cr]
 placeholders: [mois, année, jour, nom, titre, insérer, ici, modèle, jj, aaaa, ordre, procès, verbal, compte, rendu,
   définitif, approuvé, copie]

@@ -10,6 +10,7 @@ assemblies: []
 qualifiers: [gewone, buitengewone, extra, jaarlijkse, openbare]
 annual: [jaarlijkse]
 drafts: [concept, ontwerp, klad, voorlopig]
+revisions: [gecorrigeerd, gewijzigd, herzien, definitief, definitieve, getekend, ondertekend, vastgesteld]
 documents: [notulen, verslag, agenda, besluit, besluitenlijst, begroting, versie]
 placeholders: [maand, jaar, dag, datum, naam, titel, invullen, invoegen, sjabloon, notulen, verslag, besluitenlijst,
   definitief, definitieve, vastgesteld, vastgestelde, pagina]

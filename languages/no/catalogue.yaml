@@ -10,6 +10,7 @@ assemblies: [forsamling]
 qualifiers: [ordinær, ordinært, ekstraordinær, ekstraordinært, årlig, konstituerende]
 annual: [årlig]
 drafts: [utkast, kladd, foreløpig, ikke-godkjent]
+revisions: [rettet, revidert, korrigert, oppdatert, endelig, signert, godkjent, sladdet]
 documents: [referat, protokoll, saksliste, vedtak, budsjett, versjon]
 placeholders: [måned, år, dag, dato, navn, tittel, sett, inn, mal, saksliste, sakliste, møteinnkalling, innkalling,
   referat, møtereferat, protokoll, møteprotokoll, møtebok, endelig, godkjent, revidert]

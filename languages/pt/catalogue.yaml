@@ -9,6 +9,7 @@ assemblies: [assembleia]
 qualifiers: [ordinária, extraordinária, anual]
 annual: [anual]
 drafts: [rascunho, projeto, preliminar, provisória, minuta, esboço]
+revisions: [corrigida, retificada, revista, definitiva, assinada, aprovada]
 documents: [ata]
 placeholders: [mês, ano, dia, data, nome, título, inserir, aqui, modelo, ordem, pauta, ata, acta, definitiva, aprovada,
   cópia, página]

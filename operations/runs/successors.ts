@@ -6,9 +6,17 @@ import { reportOn } from '#pipeline/jobs/intake/local/report.ts';
 import type { Outcome } from '#pipeline/jobs/workers/outcome.ts';
 import type { Source } from '#pipeline/readers/formats/source.ts';
 import { hasInputs } from '#pipeline/store/edits/repository.ts';
+import { documentState, readRecord } from '#pipeline/store/records/repository.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
-import type { Replacement, RestoredFile, SourceChanges } from '#schemas/replacement.ts';
-import type { LostCorrection } from '#schemas/versions.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
+import { isPaperKind } from '#schemas/papers.ts';
+import type {
+  LostCorrection,
+  Replacement,
+  RestoredFile,
+  SourceChanges,
+  UnorderedVersions,
+} from '#schemas/replacement.ts';
 import type { TaskContext } from '../archive/context.ts';
 import { eraseReturned } from '../remove/returned.ts';
 import type { CompletedRun } from './run.ts';
@@ -31,7 +39,7 @@ export async function withSourceChanges(
   const { runId = '', outcomes, report } = run;
   const files = outcomes.flatMap(({ id, status }) => (id && (status === 'read' || status === 'partly-read') ? id : []));
   const listed = [...report.skipped, ...run.sources].map(({ path }) => path);
-  const { moved, ...changes } = await sourceChanges(context, {
+  const { moved, ...found } = await sourceChanges(context, {
     runId,
     paths,
     listed,
@@ -39,6 +47,8 @@ export async function withSourceChanges(
     files,
     replacements: report.replacements,
   });
+  const unordered = (await unorderedAmong(context, outcomes, files).catch(unlessOurs)) ?? [];
+  const changes = { ...found, ...(unordered.length > 0 && { unordered }) };
   if (moved.length === 0) return { ...run, report: { ...report, ...changes } };
   // Their records were made again only for the address.
   const counted = outcomes.map(
@@ -69,6 +79,28 @@ export async function sourceChanges(
     ...(renamed.length > 0 && { renamed }),
     ...(gone.length > 0 && { gone }),
   };
+}
+
+/** The catalogue is brought up to date only if it has such versions, or two of the `read` files may be versions. */
+async function unorderedAmong(
+  { store, catalogue }: TaskContext,
+  outcomes: readonly Outcome[],
+  read: readonly string[],
+): Promise<UnorderedVersions[]> {
+  if (outcomes.length < 2) return [];
+  const meetings = await Array.fromAsync(read, async (id) => {
+    const loaded = await orCorruption(readRecord(store, (await documentState(store, id)).record));
+    const record = loaded instanceof Error ? undefined : loaded?.record;
+    return record?.meeting.date && !isPaperKind(record.documentKind)
+      ? `${record.meeting.date} ${record.meeting.body}`
+      : id;
+  });
+  const mayBeVersions = new Set(meetings).size < meetings.length;
+  if (!mayBeVersions && read.length === outcomes.length) return [];
+  const { unorderedVersions } = await import('#catalogue/versions/lists.ts');
+  if (!mayBeVersions && !(await catalogue.readAsShown(unorderedVersions))?.length) return [];
+  const ids = new Set(outcomes.map(({ id }) => id));
+  return (await catalogue.read(false, unorderedVersions)).filter(({ id }) => ids.has(id));
 }
 
 /** An old copy may come from a backup, or undo a mistake. Only a person can tell which. */
@@ -109,7 +141,7 @@ export async function replacementsBy(
   const { readProtected } = await import('#catalogue/protection/meeting.ts');
   const bySuccessor = Map.groupBy(versions, ({ successor }) => successor);
   return Array.fromAsync(bySuccessor, async ([id, earlier]): Promise<Replacement> => {
-    const notCarried = lost.get(id)?.map(({ document, correction }) => ({ document, correction }));
+    const notCarried = lost.get(id);
     return {
       name: earlier[0]?.successorPath ?? '',
       id,

@@ -1,9 +1,11 @@
 // Lists the versions of a meeting, and stores a person's changes to that list.
 import type { DatabaseSync } from 'node:sqlite';
-import { withOrder, withTakenOut } from '#catalogue/versions/changes.ts';
-import { earlierVersions, lostItems } from '#catalogue/versions/lists.ts';
+import { withOrder, withoutApart, withTakenOut } from '#catalogue/versions/changes.ts';
+import { earlierVersions, lostItems, unorderedVersions } from '#catalogue/versions/lists.ts';
+import { byPrecedence } from '#catalogue/versions/order.ts';
+import { versionColumns, versionReader } from '#catalogue/versions/reading.ts';
 import { changeVersions, existingIn, idsIn, readVersions } from '#catalogue/versions/repository.ts';
-import { arrivalOf } from '#catalogue/versions/tables.ts';
+import { arrivalOf, storedVersionsIn } from '#catalogue/versions/tables.ts';
 import { afterSaving } from '#pipeline/store/edits/after-saving.ts';
 import { noteEditOfMany } from '#pipeline/store/edits/recent.ts';
 import { findDocument } from '#pipeline/store/records/repository.ts';
@@ -22,10 +24,8 @@ export const versions = defineTask({
 export const editVersions = defineTask({
   input: versionRequest,
   async run(context, request): Promise<MeetingVersions> {
-    const { store, catalogue } = context;
-    const ids = await Array.fromAsync(request.action === 'order' ? request.ids : [request.id], (id) =>
-      idOf(context, id),
-    );
+    const { store } = context;
+    const ids = await Array.fromAsync('ids' in request ? request.ids : [request.id], (id) => idOf(context, id));
     const id = ids.at(-1) ?? '';
     // This stores the lists as they are now, and passes on what the versions must share before they part.
     await context.protectAll(null);
@@ -35,7 +35,8 @@ export const editVersions = defineTask({
       if (keys.length < Math.max(1, request.keys?.length ?? 0))
         throw new MinutebookError('bad_args', 'This meeting has no such lost correction.');
       await changeVersions(store, (stored) => ({ ...stored, dismissed: [...stored.dismissed, ...keys] }));
-    } else if (before.versions.length === 1 && new Set(ids).size === 1)
+    } else if (request.action === 'join') await join(context, await versionsOf(context, ids[0] ?? ''), before);
+    else if (before.versions.length === 1 && new Set(ids).size === 1)
       throw new MinutebookError('bad_args', 'This document is the only version of its meeting.');
     else if (request.action === 'order') await changeVersions(store, (stored) => withOrder(stored, ids));
     else {
@@ -43,10 +44,35 @@ export const editVersions = defineTask({
       const exists = await existingIn(store, listed.flat());
       await changeVersions(store, (stored) => withTakenOut(stored, id, exists));
     }
-    await afterSaving(noteEditOfMany(store).then(() => catalogue.linksEdited()));
+    await afterSaving(applyLists(context));
     return afterSaving(versionsOf(context, id));
   },
 });
+
+/** The version that now counts takes over the corrections and metadata of the others at once. */
+async function applyLists({ store, catalogue, protectAll }: TaskContext): Promise<void> {
+  await noteEditOfMany(store);
+  await catalogue.linksEdited();
+  await protectAll(null);
+}
+
+async function join(context: TaskContext, one: MeetingVersions, other: MeetingVersions): Promise<void> {
+  const { store, catalogue } = context;
+  const [own = [], others = []] = [one, other].map(({ versions }) => versions.map(({ id }) => id));
+  if (own.includes(other.id)) throw new MinutebookError('bad_args', 'These are versions of one meeting already.');
+  // What a person has told apart may join by itself again, in the order that it had.
+  await changeVersions(store, (stored) => withoutApart(stored, own, others));
+  await applyLists(context);
+  if ((await versionsOf(context, one.id)).versions.some(({ id }) => id === other.id)) return;
+  const last = await catalogue.read(false, (db) => {
+    const select = db.prepare(`SELECT ${versionColumns} FROM meetings m JOIN documents d USING (id) WHERE id = ?`);
+    const found = [others, own].flatMap((ids) => select.all(ids.at(-1) ?? '')).map(versionReader(db).versionOf);
+    // A misread body or date is a common reason for the two meetings, and says nothing of their order.
+    const ranked = found.map((each) => ({ ...each, isStray: false }));
+    return ranked.sort((left, right) => Number(left.isPaper) - Number(right.isPaper) || byPrecedence(left, right));
+  });
+  await changeVersions(store, (stored) => withOrder(stored, last.map(({ id }) => id).reverse()));
+}
 
 async function idOf({ store }: TaskContext, prefix: string): Promise<string> {
   const document = await findDocument(store, prefix);
@@ -61,7 +87,11 @@ async function versionsOf(context: TaskContext, id: string): Promise<MeetingVers
     const own = all.filter(({ successor }) => successor === last);
     const lost = lostItems(db, own).get(last);
     const inOrder = [...own.map((each) => each.id).reverse(), last];
-    return { last, own, versions: describe(db, inOrder), ...(lost && { lostItems: lost }) };
+    const told = storedVersionsIn(db).apart.filter((pair) => pair.some((each) => inOrder.includes(each)));
+    const others = told.flat().map((other) => all.find((each) => each.id === other)?.successor ?? other);
+    const apart = describe(db, [...new Set(others).difference(new Set(inOrder))]).map(({ id, path }) => ({ id, path }));
+    const isUnordered = unorderedVersions(db).some((each) => each.id === last) || undefined;
+    return { last, own, versions: describe(db, inOrder), isUnordered, apart, ...(lost && { lostItems: lost }) };
   });
   return { id, ...list, lostCorrections: (await lostCorrectionsOf(context, own)).get(last) ?? [] };
 }

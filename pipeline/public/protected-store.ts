@@ -64,6 +64,8 @@ export interface CheckedDocument {
   readonly awaits?: 'answer' | 'approval' | undefined;
   /** Its publisher has taken it down, and nobody has approved it since. */
   readonly isTakenDown?: true | undefined;
+  /** It is held as `superseded` until a person has chosen between it and a version that came with it. */
+  readonly isUnordered?: true;
   /** It may be public, but an earlier release made its record, so it is withheld until it is read again. */
   readonly isStale?: true;
   readonly filing?: Filing | undefined;

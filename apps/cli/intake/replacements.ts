@@ -3,6 +3,7 @@ import pc from 'picocolors';
 import type { LostItems, Replacement, SourceChanges } from '#schemas/replacement.ts';
 import type { ReturnedFile } from '#schemas/returned-file.ts';
 import { counted, oneLine } from '../terminal.ts';
+import { lostCorrectionText, unorderedText } from '../views/news-view.ts';
 import { shownDigits } from '../views/report-view.ts';
 
 export const lostItemsText = ({ now, before }: LostItems): string =>
@@ -21,10 +22,9 @@ function replacementLines({ name, id, replaces, earlierNames, notCarried = [], l
           `${pc.yellow('warning')} ${oneLine(name)} ${lostItemsText(lostItems)} To choose, run \`minutebook versions ${short(id)}\`.`,
         ]
       : []),
-    ...Array.from(
-      Map.groupBy(notCarried, (each) => each.document),
-      ([, own]) =>
-        `${pc.yellow('warning')} ${counted(own.length, 'correction')} (${own.map(({ correction }) => correction).join(', ')}) did not carry over to ${oneLine(name)}. See \`minutebook versions ${short(id)}\`, and repeat what is still needed.`,
+    ...notCarried.map(
+      (each) =>
+        `${pc.yellow('warning')} A correction did not carry over to ${oneLine(name)}: ${lostCorrectionText(each)}. Repeat it, or run \`minutebook versions dismiss ${short(id)} ${each.key}\`.`,
     ),
   ];
 }
@@ -40,6 +40,7 @@ export function sourceChangeLines(changes: SourceChanges): string[] {
   const names = gone.slice(0, maxNamed).map(({ id, path }) => `${oneLine(path)} (${short(id)})`);
   return [
     ...replacements.flatMap(replacementLines),
+    ...(changes.unordered ?? []).map((each) => `${pc.yellow('warning')} ${unorderedText(each)}`),
     ...restored.map(({ id, path, counts }) =>
       counts
         ? `Its publisher shows ${oneLine(path)} (${short(id)}) instead of the last version, so it counts now.`

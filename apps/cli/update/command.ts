@@ -11,7 +11,7 @@ import { storeOption } from '../options.ts';
 import { startProgress } from '../progress.ts';
 import { settingsOf } from '../settings.ts';
 import { notice, oneLine, print, printJson } from '../terminal.ts';
-import { newsText } from '../views/news-view.ts';
+import { newsText, unorderedText } from '../views/news-view.ts';
 import { showTaskWarnings } from '../warnings.ts';
 import { everyOption } from './every.ts';
 import { exitCodeOfResults, isTold, outputLines } from './view.ts';
@@ -88,7 +88,14 @@ async function updateOnce({ force, every }: UpdateOptions, command: Command, sig
   if (settings.json && every) print(JSON.stringify(result));
   else if (settings.json) printJson(result);
   else if (!settings.quiet) print([...outputLines(results), '', newsText(result.news, failed)].join('\n'));
-  else for (const line of outputLines(results.filter(({ problems }) => problems.some(isTold)))) notice(line);
+  else {
+    const told = outputLines(results.filter(({ problems }) => problems.some(isTold)));
+    for (const line of [...told, ...result.news.unordered.listed.map(unorderedText)]) notice(line);
+  }
   const isDamaged = result.warnings.some(({ code }) => code === 'damaged_source');
-  return Math.max(exitCodeOfResults(results), isDamaged ? errorTable.store_corrupt.exitCode : 0);
+  return Math.max(
+    exitCodeOfResults(results),
+    result.news.unordered.total > 0 ? errorTable.partial.exitCode : 0,
+    isDamaged ? errorTable.store_corrupt.exitCode : 0,
+  );
 }

@@ -4,7 +4,7 @@ import pc from 'picocolors';
 import type { News } from '#catalogue/news/schema.ts';
 import { type MissingMeeting, missingText } from '#schemas/missing-meeting.ts';
 import { bodyText } from '#schemas/organization.ts';
-import type { LostCorrection } from '#schemas/versions.ts';
+import type { LostCorrection, UnorderedVersions } from '#schemas/replacement.ts';
 import { counted, oneLine } from '../terminal.ts';
 import { shownDigits } from './report-view.ts';
 
@@ -14,7 +14,7 @@ type Item = News['meetings']['listed'][number]['business'][number];
 
 /** With `failed` sources, nobody knows that nothing is new. */
 export function newsText(news: News, failed = 0): string {
-  const { meetings, papers, replaced, vanished, shortened, lostCorrections, waiting, searches } = news;
+  const { meetings, papers, replaced, vanished, shortened, unordered, lostCorrections, waiting, searches } = news;
   const lines = [
     ...section(counted(meetings.total, 'new meeting'), meetings, shown.meetings, ({ business, ...meeting }) => [
       `  ${meetingText(meeting)}  ${pc.dim(oneLine(meeting.file, 40))}`,
@@ -50,6 +50,12 @@ export function newsText(news: News, failed = 0): string {
     ...(lines.length > 0 || failed > 0 ? lines : ['Nothing is new.']),
     ...(failed > 0 ? [pc.yellow(`${counted(failed, 'source')} failed, so new minutes may be missing.`)] : []),
     ...section(
+      `${counted(unordered.total, 'meeting waits', 'meetings wait')} for a choice between versions`,
+      unordered,
+      shown.corrections,
+      (one) => [`  ${unorderedText(one)}`],
+    ),
+    ...section(
       `${counted(shortened.total, 'new version has', 'new versions have')} lost half of the items`,
       shortened,
       shown.files,
@@ -67,6 +73,9 @@ export function newsText(news: News, failed = 0): string {
 }
 
 const advice = (id: string): string => pc.dim(`minutebook versions ${id.slice(0, shownDigits)}`);
+
+export const unorderedText = ({ id, path, others }: UnorderedVersions): string =>
+  `Nothing tells whether ${[{ id, path }, ...others].map((each) => `${oneLine(each.path)} (${each.id.slice(0, shownDigits)})`).join(' or ')} is the last version, so neither is public. Choose one: minutebook versions order ID`;
 
 export const lostCorrectionText = ({ subject, quote, values }: LostCorrection): string =>
   [subject, quote && `“${oneLine(quote, 60)}”`, values.length > 0 && `→ ${oneLine(values.join(', '), 60)}`]

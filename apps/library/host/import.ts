@@ -65,6 +65,7 @@ function reportOf({ stop, outcomes, report, reportError }: CompletedRun, joinPag
     ...(metadata && { metadata }),
     ...(replacements && { replacements }),
     ...(report.restored && { restored: report.restored }),
+    ...(report.unordered && { unordered: report.unordered }),
     ...(report.renamed && { renamed: report.renamed }),
     ...(report.failedDownloads && { failedDownloads: report.failedDownloads }),
     ...(report.gone && { gone: report.gone }),

@@ -24,7 +24,7 @@ export function NewsSection({ allMeetings }: { readonly allMeetings: number }): 
   const [since, setSince] = useState('');
   const { data } = useCatalogue<News>('/v1/news', { since, limit: String(shown) });
   if (!data?.since) return null;
-  const { meetings, papers, replaced, vanished, shortened, lostCorrections, searches, waiting } = data;
+  const { meetings, papers, replaced, vanished, unordered, shortened, lostCorrections, searches, waiting } = data;
   const meeting = ({
     date,
     ...names
@@ -74,6 +74,14 @@ export function NewsSection({ allMeetings }: { readonly allMeetings: number }): 
         {vanished.listed.map(({ id, file, isWithdrawn }) => (
           <li key={id}>
             <Link href={links.document(id)}>{file}</Link> {isWithdrawn && <span className="muted">{t.withdrawn}</span>}
+          </li>
+        ))}
+      </Group>
+      <Group title={t.unordered(unordered.total)} total={unordered.total}>
+        {unordered.listed.map(({ id, path, others }) => (
+          <li key={id}>
+            <Link href={links.document(id)}>{path}</Link>{' '}
+            <span className="muted">{others.map((each) => each.path).join(', ')}</span>
           </li>
         ))}
       </Group>

@@ -50,6 +50,7 @@ export const messages = defineMessages({
     missing: 'It has vanished with most others, and stays as it was.',
     taken_down:
       'Its publisher has taken it down. It stays in the archive, but is not public until it returns or you approve it.',
+    unchecked: 'For a month, no update could tell whether its publisher still shows it. Look for it on the site.',
     keepPublic: 'Keep files public that the publisher takes down',
     copying: 'It is incomplete or still being copied. A later update takes it.',
     paused: 'Paused, because it was added in another copy of the archive, or on another machine.',
@@ -105,6 +106,7 @@ export const messages = defineMessages({
     missing: 'Filen er forsvundet sammen med de fleste andre, og her er intet ændret.',
     taken_down:
       'Udgiveren har fjernet filen. Den bliver i arkivet, men er ikke offentlig, før den kommer igen, eller du frigiver den.',
+    unchecked: 'I en måned har ingen opdatering kunnet se, om udgiveren stadig viser filen. Se efter den på siden.',
     keepPublic: 'Lad filer forblive offentlige, når udgiveren fjerner dem',
     copying: 'Filen er ufuldstændig eller ved at blive kopieret. En senere opdatering henter den.',
     paused: 'Sat på pause, fordi den blev tilføjet i en anden kopi af arkivet eller på en anden maskine.',

@@ -8,7 +8,7 @@ import { messages } from './messages.ts';
 
 const maxShown = 20;
 
-const translated = ['gone', 'missing', 'taken_down', 'copying'] as const;
+const translated = ['gone', 'missing', 'taken_down', 'unchecked', 'copying'] as const;
 const isTranslated = (code: string): code is (typeof translated)[number] => translated.some((each) => each === code);
 
 export function Problems({ problems, children }: { problems: readonly Problem[]; children?: ReactNode }): ReactNode {

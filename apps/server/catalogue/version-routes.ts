@@ -13,7 +13,7 @@ export function addVersionRoutes(app: App, { archive }: ServerContext): void {
     response: meetingVersions,
     task: 'versions',
   });
-  const summary = 'Reorder the versions of a meeting, take one out, or dismiss lost corrections';
+  const summary = 'Reorder the versions of a meeting, join two meetings, take one out, or dismiss lost corrections';
   addTaskRoute(app, archive, {
     method: 'POST',
     url,

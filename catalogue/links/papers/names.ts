@@ -36,7 +36,7 @@ export const keyWords = (text: string): string[] => plain(text).match(/\p{L}+|\d
 /** "RoofSurvey" is two words. */
 const spaced = (text: string): string => text.slice(0, maxLength).replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ');
 
-const anyOf = (list: 'drafts' | 'documents' | 'attachments' | 'agendaItems'): string =>
+const anyOf = (list: 'drafts' | 'revisions' | 'documents' | 'attachments' | 'agendaItems'): string =>
   [...new Set(wordList(list).map(plain))]
     .sort((one, other) => other.length - one.length)
     .map((word) => word.replaceAll('-', '[ _-]?'))
@@ -149,4 +149,13 @@ export function isNamedDraft(path: string): boolean {
   // The second spelling divides "PCDraft" and "DRAFTJune".
   const spellings = [spaced(name), spaced(name).replaceAll(/(?<=\p{Lu})(?=\p{Lu}\p{Ll})/gu, ' '), name];
   return spellings.some((spelling) => draftWord.test(plain(spelling)));
+}
+
+const revisionWord = new RegExp(String.raw`(?<!\p{L})(?:${anyOf('revisions')})(?:e[mnrst]?|[ast]s?)?(?!\p{L})`, 'u');
+const revisionNumber = /(?<!\p{L})(?:v|ver|rev|versi\p{L}{1,2})[ ._-]?(\d\d?)(?!\d|[._-]\d\d)/u;
+
+/** Higher for a file that is named as a later edition: "Minutes v2", and above that "Minutes (corrected)". */
+export function revisionOf(path: string): number {
+  const name = plain(spaced(path.split('/').slice(-2).join('/')));
+  return 100 * Number(revisionWord.test(name)) + Number(revisionNumber.exec(name)?.[1] ?? 0);
 }

@@ -14,7 +14,7 @@ import type { LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Anchor } from '#schemas/edits/anchor.ts';
 import type { Change } from '#schemas/edits/correction.ts';
-import type { LostCorrection } from '#schemas/versions.ts';
+import type { LostCorrection } from '#schemas/replacement.ts';
 import { movedAnchor } from './places.ts';
 
 /** A correction of an earlier version. Its key stays the same through all later ones. */

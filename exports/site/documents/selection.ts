@@ -50,7 +50,7 @@ interface Judged extends ReportedDocument {
 
 export type Verdict = Judged &
   (
-    | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' | 'taken-down' | 'unanswered' }
+    | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' | 'taken-down' | 'unanswered' | 'unordered' }
     | {
         readonly version: string;
         readonly cleared: boolean;
@@ -94,7 +94,7 @@ async function judgeRecord(
     file: { name },
   } = record;
   const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
-  if (view.isSuperseded) return { id, name, reason: 'superseded' };
+  if (view.isSuperseded) return { id, name, reason: store.checked[id]?.isUnordered ? 'unordered' : 'superseded' };
   const omission = view.omission && {
     ...view.omission,
     ...(record.review?.clearance === 'lapsed' && { hasLapsed: true as const }),

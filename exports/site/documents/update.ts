@@ -35,7 +35,7 @@ export async function updateCache(
       damage ?? revision,
       unapplied,
       ...records.map(({ id, version, key, size }) => [key, size, holdOn(run.store, id, version)]),
-      records.map(({ id }) => run.store.checked[id]?.isTakenDown),
+      records.map(({ id }) => run.store.checked[id]?.isTakenDown ?? run.store.checked[id]?.isUnordered),
       records.map(({ id }) => run.store.checked[id]?.filing?.kind),
     );
   const rows = db.prepare('SELECT id, fingerprint FROM site_files').all();

@@ -16,7 +16,9 @@ export const catalogueWords = z.strictObject({
   annual: words,
   /** Words that mark a file name as that of a draft. A hyphen stands for a space. */
   drafts: words,
-  /** Nouns for documents that form a compound with one of those: "referatudkast". */
+  /** Words that mark it as that of a corrected or final edition. */
+  revisions: words.default([]),
+  /** Nouns for documents that form a compound with a word for a draft: "referatudkast". */
   documents: words,
   /** Words of unfilled fields and of the titles of documents. A name of only such words names nobody. */
   placeholders: words,

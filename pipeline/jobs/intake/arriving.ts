@@ -1,4 +1,5 @@
 // Notes the arrivals of a run.
+import { stat } from 'node:fs/promises';
 import path from 'node:path';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Original } from '#pipeline/store/originals/original.ts';
@@ -51,9 +52,18 @@ export async function noteArrival(
   const now = arrivalNow(log, original);
   for (const id of pagesOf) await storeArrival(store, own, { ...now, kind: 'pages', place: id.slice(0, placeDigits) });
   const arrival = { ...now, place: digestOfPlace(where.place), name: digestOfPlace(where.relative) };
-  if (!(await storeArrival(store, own, arrival, where))) return false;
+  if (!(await storeArrival(store, own, arrival, { ...where, saved: await savedAt(file) }))) return false;
   (await listings.get(store)?.arrivals)?.push(arrival);
   return true;
+}
+
+/** Unknown for a stream, an object in a bucket and an entry of a ZIP file. */
+async function savedAt(file: InputFile): Promise<string | undefined> {
+  if ('open' in file || file.entry) return undefined;
+  const time = file.isFromElsewhere
+    ? new Date(file.modified ?? '')
+    : (await stat(file.file ?? file.path).catch(() => null))?.mtime;
+  return time?.toJSON() ?? undefined;
 }
 
 /** For a file without a record that is about to be read. If it came with an earlier run, it is news only now. */

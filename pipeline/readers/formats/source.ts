@@ -51,6 +51,8 @@ export interface Source {
   readonly isFromElsewhere?: true;
   /** Of a download, or of the ZIP file that holds it. */
   readonly address?: string;
+  /** Its `Last-Modified`. */
+  readonly modified?: string | undefined;
   /** What an agenda system states about that download. */
   readonly supplied?: Supplied | undefined;
   /** The id of its stored PDF, if it is known to be unchanged and so has no file here. */

@@ -35,6 +35,8 @@ const whereabouts = z.object({
   place: z.string(),
   /** The path within its delivery. */
   relative: z.string(),
+  /** When the file was last changed there, if that is known. ISO 8601. */
+  saved: z.string().optional(),
 });
 export type Whereabouts = z.infer<typeof whereabouts>;
 
@@ -91,8 +93,12 @@ export async function readWhereabouts(store: Store, arrivals: readonly Arrival[]
   return found;
 }
 
-const put = (store: Store, arrival: Arrival, { place = '', relative = '' }: Partial<Whereabouts>): Promise<unknown> =>
-  store.putIfAbsent(keyOf(arrival), Buffer.from(`${JSON.stringify({ place, relative })}\n`));
+const put = (
+  store: Store,
+  arrival: Arrival,
+  { place = '', relative = '', saved }: Partial<Whereabouts>,
+): Promise<unknown> =>
+  store.putIfAbsent(keyOf(arrival), Buffer.from(`${JSON.stringify({ place, relative, saved })}\n`));
 
 /** Call it before a run logs a file. The run logs of earlier releases are read this once. */
 export async function completeArrivals(store: Store): Promise<void> {

@@ -25,6 +25,9 @@ export function addVersions(program: Command): void {
   withStore(command.command('order <id...>'))
     .description('put documents at the end of one list, so that the last of them counts')
     .action((ids: string[], _: object, self: Command) => edit({ action: 'order', ids }, self));
+  withStore(command.command('join <id> <other>'))
+    .description('make two meetings one, or undo take-out')
+    .action((id: string, other: string, _: object, self: Command) => edit({ action: 'join', ids: [id, other] }, self));
   withStore(command.command('take-out <id>'))
     .description('make a version a meeting of its own')
     .action((id: string, _: object, self: Command) => edit({ action: 'take-out', id }, self));
@@ -49,13 +52,13 @@ function show(result: MeetingVersions, command: Command): void {
   else print(versionsText(result));
 }
 
-function versionsText({ versions, lostItems, lostCorrections }: MeetingVersions): string {
+function versionsText({ versions, isUnordered, apart, lostItems, lostCorrections }: MeetingVersions): string {
   const short = (id = ''): string => id.slice(0, shownDigits);
   const last = short(versions.at(-1)?.id);
   const lines = versions.map(({ id, path, arrived, items }) =>
     [
       short(id),
-      short(id) === last ? pc.green('counts  ') : 'replaced',
+      isUnordered ? pc.yellow('waits   ') : short(id) === last ? pc.green('counts  ') : 'replaced',
       arrived?.slice(0, 10),
       oneLine(path),
       pc.dim(counted(items, 'item')),
@@ -63,6 +66,10 @@ function versionsText({ versions, lostItems, lostCorrections }: MeetingVersions)
       .filter(Boolean)
       .join('  '),
   );
+  if (isUnordered)
+    lines.push('Nothing tells which is the last, so none is public. Choose: minutebook versions order ID');
+  for (const { id, path } of apart)
+    lines.push(`${oneLine(path)} was said to be another meeting. Undo: minutebook versions join ${last} ${short(id)}`);
   if (lostItems)
     lines.push(
       `The last version ${lostItemsText(lostItems)}`,

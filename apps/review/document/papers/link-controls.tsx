@@ -21,10 +21,10 @@ interface LinkButtonProps {
   readonly editor: PaperEditor;
 }
 
-export function LinkButton({ label, ...rest }: LinkButtonProps): ReactNode {
+export function LinkButton({ label, target, editor }: LinkButtonProps): ReactNode {
   const t = useMessages(paperMessages);
   const [isOpen, setOpen] = useState(false);
-  const { editor } = rest;
+  const { id } = useWorkspace().record;
   const latest = editor.data?.latest;
   if (!useCan('review')) return null;
   return (
@@ -41,19 +41,40 @@ export function LinkButton({ label, ...rest }: LinkButtonProps): ReactNode {
         )}
       </div>
       <Failure error={editor.error} />
-      {isOpen && <ChoiceDialog {...rest} onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <ChoiceDialog
+          of={target ? 'papers' : 'meetings'}
+          verb={t.link}
+          onChoose={(other) =>
+            editor.mutate({ action: 'link', ...(target ? { paper: other, target } : { paper: id, target: other }) })
+          }
+          onClose={() => setOpen(false)}
+        />
+      )}
     </>
   );
 }
 
-function ChoiceDialog({ target, editor, onClose }: Omit<LinkButtonProps, 'label'> & { onClose(): void }): ReactNode {
+interface ChoiceProps {
+  readonly of: 'papers' | 'meetings';
+  /** The label of each row's button. */
+  readonly verb: string;
+  onChoose(id: string): void;
+  onClose(): void;
+}
+
+export function ChoiceDialog({ of, verb, onChoose, onClose }: ChoiceProps): ReactNode {
   const t = useMessages(paperMessages);
   const format = useFormat();
   const { id } = useWorkspace().record;
   const [q, setQ] = useState('');
-  const query = useCatalogue<ChoiceList>('/v1/paper-choices', { id, q });
+  const query = useCatalogue<ChoiceList>('/v1/paper-choices', {
+    id,
+    q,
+    ...(of === 'meetings' && { meetings: 'true' }),
+  });
   const choose = (other: string): void => {
-    editor.mutate({ action: 'link', ...(target ? { paper: other, target } : { paper: id, target: other }) });
+    onChoose(other);
     onClose();
   };
   const row = (other: ChoiceList['choices'][number]): ReactNode => (
@@ -61,17 +82,17 @@ function ChoiceDialog({ target, editor, onClose }: Omit<LinkButtonProps, 'label'
       <th scope="row" className="paper-name">
         {other.path}
       </th>
-      <td className="muted">{target ? other.title : other.body}</td>
+      <td className="muted">{of === 'papers' ? other.title : other.body}</td>
       <td className="nowrap">{other.date && format.date(other.date)}</td>
       <td className="numeric">
-        <Button small aria-label={`${t.link}: ${other.path}`} onClick={() => choose(other.id)}>
-          {t.link}
+        <Button small aria-label={`${verb}: ${other.path}`} onClick={() => choose(other.id)}>
+          {verb}
         </Button>
       </td>
     </tr>
   );
   return (
-    <Dialog wide title={target ? t.choosePaper : t.chooseMeeting} onClose={onClose}>
+    <Dialog wide title={of === 'papers' ? t.choosePaper : t.chooseMeeting} onClose={onClose}>
       <div className="stack">
         <FilterField label={t.find} value={q} onChange={setQ} />
         <QueryState query={query}>

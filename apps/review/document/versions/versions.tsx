@@ -1,6 +1,6 @@
 // Shows the versions of the open meeting, and what a new one has lost.
 import { type UseMutationResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { api } from '#apps/review/frame/api.ts';
 import { catalogueQuery } from '#apps/review/frame/catalogue.ts';
@@ -11,17 +11,19 @@ import { useCan } from '#apps/review/frame/session.ts';
 import { Failure } from '#apps/review/manage/notices.tsx';
 import { Badge } from '#apps/review/ui/badge.tsx';
 import { Button } from '#apps/review/ui/button.tsx';
+import { isPaperKind } from '#schemas/papers.ts';
 import type { MeetingVersions, VersionRequest } from '#schemas/versions.ts';
+import { factMessages } from '../messages/facts.ts';
+import { ChoiceDialog } from '../papers/link-controls.tsx';
 import { useWorkspace } from '../workspace.ts';
 import { versionMessages } from './messages.ts';
 
 const url = '/v1/versions';
 
-/** Undefined unless there are several. */
 function useVersions(): MeetingVersions | undefined {
   const { record } = useWorkspace();
   const { data } = useQuery({ ...catalogueQuery<MeetingVersions>(url, { id: record.id }), enabled: useCan('read') });
-  return data && data.versions.length > 1 ? data : undefined;
+  return data;
 }
 
 function useChange(): UseMutationResult<unknown, Error, VersionRequest> {
@@ -51,9 +53,27 @@ function Action({ change, request, children }: ActionProps): ReactNode {
 
 export function VersionNotices(): ReactNode {
   const [t, change, found] = [useMessages(versionMessages), useChange(), useVersions()];
+  const subjects: Readonly<Record<string, string>> = { ...useMessages(factMessages).kinds, ...t.subjects };
   const [previous, last] = found?.versions.slice(-2) ?? [];
   if (!found || !previous || !last) return null;
   const { id, lostItems, lostCorrections } = found;
+  if (found.isUnordered)
+    return (
+      <div className="notice warning">
+        <p>{t.unordered}</p>
+        <ul className="plain-list">
+          {found.versions.map((each) => (
+            <li key={each.id}>
+              <Link href={links.document(each.id)}>{each.path}</Link>{' '}
+              <Action change={change} request={{ action: 'order', ids: [each.id] }}>
+                {t.use}
+              </Action>
+            </li>
+          ))}
+        </ul>
+        <Failure error={change.error} />
+      </div>
+    );
   if (id !== last.id)
     return (
       <p className="notice warning">
@@ -80,9 +100,10 @@ export function VersionNotices(): ReactNode {
           <summary>{t.lost(lostCorrections.length)}</summary>
           <p>{t.lostHelp}</p>
           <ul className="plain-list">
-            {lostCorrections.map(({ key, document, correction, quote, values }) => (
+            {lostCorrections.map(({ key, document, subject, quote, values }) => (
               <li key={key}>
-                <Link href={links.document(document)}>{t.correction(correction)}</Link> {quote && <q>{quote}</q>}
+                <Link href={links.document(document)}>{subjects[subject] ?? t.correction}</Link>{' '}
+                {quote && <q>{quote}</q>}
                 {values.length > 0 && ` → ${values.join(', ')}`}{' '}
                 <Action change={change} request={{ action: 'dismiss', id, keys: [key] }}>
                   {t.dismiss}
@@ -99,20 +120,23 @@ export function VersionNotices(): ReactNode {
 
 export function VersionList(): ReactNode {
   const [t, format, change, found] = [useMessages(versionMessages), useFormat(), useChange(), useVersions()];
-  if (!found) return null;
+  const [{ record }, mayJoin, [isChoosing, setChoosing]] = [useWorkspace(), useCan('review'), useState(false)];
+  const versions = found && found.versions.length > 1 ? found.versions : [];
+  if (!found || (versions.length === 0 && (!mayJoin || isPaperKind(record.documentKind)) && found.apart.length === 0))
+    return null;
   return (
     <section className="document-details stack" aria-label={t.versions}>
       <h3>{t.versions}</h3>
       <p className="muted">{t.help}</p>
       <ol className="plain-list stack">
-        {found.versions.map(({ id, path, arrived, items }) => (
+        {versions.map(({ id, path, arrived, items }) => (
           <li key={id} aria-current={id === found.id || undefined}>
             <Link href={links.document(id)}>{path}</Link>{' '}
             <small className="muted">
               {[arrived && format.dateTime(arrived), t.items(items)].filter(Boolean).join(' · ')}
             </small>
             <div className="row">
-              {id === found.versions.at(-1)?.id ? (
+              {id === versions.at(-1)?.id && !found.isUnordered ? (
                 <Badge>{t.counts}</Badge>
               ) : (
                 <Action change={change} request={{ action: 'order', ids: [id] }}>
@@ -126,6 +150,29 @@ export function VersionList(): ReactNode {
           </li>
         ))}
       </ol>
+      {found.apart.map(({ id, path }) => (
+        <p key={id}>
+          {t.apart} <Link href={links.document(id)}>{path}</Link>{' '}
+          <Action change={change} request={{ action: 'join', ids: [found.id, id] }}>
+            {t.rejoin}
+          </Action>
+        </p>
+      ))}
+      {mayJoin && (
+        <div className="row">
+          <Button small disabled={change.isPending} onClick={() => setChoosing(true)}>
+            {t.joinOther}
+          </Button>
+        </div>
+      )}
+      {isChoosing && (
+        <ChoiceDialog
+          of="meetings"
+          verb={t.join}
+          onChoose={(id) => change.mutate({ action: 'join', ids: [found.id, id] })}
+          onClose={() => setChoosing(false)}
+        />
+      )}
       <Failure error={change.error} />
     </section>
   );

@@ -1,7 +1,9 @@
 // Groups the documents of one organization and day into meetings, and chooses those that count.
 
-import { arePartsOfOne, areTwoSittings, headersDiffer, mayBeOneBody, supersedes, type Version } from './comparison.ts';
-import { inReadingOrder, matchExtract } from './extracts.ts';
+import { arePartsOfOne, areTwoSittings, type Version } from './comparison.ts';
+import { inReadingOrder } from './extracts.ts';
+import { isOwnSitting, judge, type Verdict } from './judge.ts';
+import { orderOf, unorderedReason } from './order.ts';
 import type { Said } from './replacing.ts';
 
 /** The columns of the table `meetings` that say how a document stands to the others of its meeting. */
@@ -22,12 +24,8 @@ export function soleLink(id: string, isPaper: boolean): VersionLink {
   return { ...none, meetingKey: id, part: isPaper ? null : 1 };
 }
 
-/** How a document repeats one that counts. Without a reason, both count. */
-interface Repetition {
-  readonly preferred: Version;
-  readonly reason: string | null;
-  readonly item: string | null;
-}
+/** How a document repeats one that counts. */
+type Repetition = Verdict & { readonly preferred: Version };
 
 const declaredCopy = 'a user says that it is a copy';
 
@@ -39,7 +37,7 @@ interface Kept {
   readonly item: string | null;
 }
 
-/** Takes the documents in order of preference. Unless body and date are known, only close copies are linked. */
+/** Unless body and date are known, only close copies are linked. */
 export function linkVersions(
   documents: readonly Version[],
   isDated: boolean,
@@ -47,20 +45,25 @@ export function linkVersions(
 ): Map<string, VersionLink> {
   const kept: Kept[] = [];
   const copies = new Map<Version, Repetition>();
-  for (const document of ranked(documents)) {
+  const { sorted, areUnordered } = orderOf(documents);
+  for (const document of sorted) {
     const before = [...kept.map((other) => other.document), ...copies.keys()];
     const toldApart = before
       .filter(({ id }) => areApart(id, document.id))
       .map((other) => copies.get(other)?.preferred ?? other);
     const open = kept.filter((other) => !toldApart.includes(other.document));
-    const found = open.flatMap((other) => repetitionOf(other.document, document, isDated) ?? []);
+    const found = open.flatMap(({ document: preferred }): Repetition | [] => {
+      const verdict = judge(preferred, document, isDated ? 'same day' : 'no day');
+      return verdict ? { ...verdict, preferred } : [];
+    });
     const twin = before.find(({ id }) => areCopies(id, document.id));
     const declared = twin && { preferred: copies.get(twin)?.preferred ?? twin, reason: declaredCopy, item: null };
     const copy = [...(declared ? [declared] : []), ...found].find(
       ({ preferred, reason }) => reason !== null && !toldApart.includes(preferred),
     );
     if (copy) {
-      copies.set(document, copy);
+      const isOpen = copy !== declared && copy.item === null && areUnordered(copy.preferred, document);
+      copies.set(document, isOpen ? { ...copy, reason: unorderedReason } : copy);
       continue;
     }
     const own = open.filter((other) => isDated && document.body !== null && other.document.body === document.body);
@@ -106,54 +109,5 @@ function partLinks(kept: readonly Kept[]): [string, VersionLink][] {
   });
 }
 
-function repetitionOf(preferred: Version, other: Version, isDated: boolean): Repetition | null {
-  // A committee's extract is in its council's minutes too, so one that names another body stays with that.
-  const isOfBody = preferred.body === other.body || (other.isUnnamed && mayBeOneBody(preferred, other));
-  const isOfMinutes = isDated && isOfBody && !preferred.isPaper && !preferred.isExtract() && other.isExtract();
-  const match = isOfMinutes && !isOwnSitting(preferred, other) ? matchExtract(preferred, other) : null;
-  if (match) return { preferred, ...match };
-  if (isOfMinutes && other.content().headings.length === 0 && preferred.hasWithheldItems)
-    return { preferred, reason: 'an extract of a withheld item', item: null };
-  const isShortened = (): boolean =>
-    preferred.arrival > other.arrival &&
-    preferred.isPaper === other.isPaper &&
-    supersedes(other, preferred, isDated) !== null;
-  if (preferred.isLast && other.isLast) return null;
-  const reason = supersedes(preferred, other, isDated) ?? (isShortened() ? 'a later version is shorter' : null);
-  return reason === null ? null : { preferred, reason, item: null };
-}
-
-/** A number or an earlier date in an extract may be that of its case, unless it stands in a heading with attendees. */
-function isOwnSitting(main: Version, extract: Version): boolean {
-  const header = { ...extract.header, number: null, previousMeeting: null, ordinals: [] };
-  return headersDiffer(main, extract.attendees().size > 0 ? extract : { ...extract, header });
-}
-
 const isExtractBeside = (main: Version, other: Version): boolean =>
   !main.isPaper && other.isExtract() && !isOwnSitting(main, other);
-
-/** A document with at most this share of the longest version's items is an extract. With more, headings were missed. */
-const maxExtractShare = 0.5;
-
-/** An approved extract must not displace the complete draft, nor a copy with a misread body its equal. */
-function ranked(documents: readonly Version[]): Version[] {
-  const ranks = new Map(
-    [...Map.groupBy(documents, ({ body }) => body).values()].flatMap((own) => {
-      const lengths = own.map((each) => (own.length > 1 ? each.content().headings.length : 1));
-      const longest = Math.max(...lengths);
-      return own.map(
-        (each, i) =>
-          [
-            each,
-            each.isPaper ? 2 + Number(each.isAgenda) : Number((lengths[i] ?? 0) <= maxExtractShare * longest),
-          ] as const,
-      );
-    }),
-  );
-  return documents.toSorted(
-    (one, other) =>
-      (ranks.get(one) ?? 0) - (ranks.get(other) ?? 0) ||
-      one.statusRank - other.statusRank ||
-      Number(one.isStray) - Number(other.isStray),
-  );
-}
