@@ -148,7 +148,7 @@ it('stays short after a large import', () => {
   const text = newsText({
     ...{ since: null, papers: 9, waiting: many(meeting), replaced: many({ ...meeting, earlier: ['b.pdf'] }) },
     meetings: many({ ...meeting, business: Array(80).fill(item) }),
-    ...{ vanished: none, shortened: none, lostCorrections: none },
+    ...{ vanished: none, shortened: none, unordered: none, lostCorrections: none },
     searches: Array(30).fill({ id: 'b', name: 'Roof', ...many({ ...meeting, ...item }) }),
   });
   expect(text).toContain('and 1,995 more');

@@ -262,6 +262,8 @@ it('takes a corrected text in place of one with a mask, and says so', async () =
   await office.archive.correct(String(old), [payee]);
   const { code, stderr } = await run({ sum: 1450 });
   expect(code).toBe(0);
-  expect(stderr).toMatch(/a\.txt replaces a\.txt .*\n.*1 correction \(2\) did not carry over/);
+  expect(stderr).toMatch(
+    /a\.txt replaces a\.txt .*\n.*A correction did not carry over.*“RESOLVED.*→ Ashby and Daughters/,
+  );
   expect(await office.published()).toMatch(/^(?!.*Quill).*1,450/s);
 });

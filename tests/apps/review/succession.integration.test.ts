@@ -51,7 +51,7 @@ it('names a lost correction, leads on from a replaced version, and changes the l
     const news = page.getByRole('region', { name: 'What is new' });
     await news.getByText('1 correction did not carry over to a new version').waitFor();
     await news.getByRole('link', { name: 'revised.pdf' }).click();
-    await page.getByRole('link', { name: 'Correction 1' }).click();
+    await page.getByRole('link', { name: 'Decision', exact: true }).click();
     await page.getByText('This version is replaced by').getByRole('link', { name: 'revised.pdf' }).click();
     const notice = page.locator('details', { hasText: 'Ashby and Daughters' });
     await notice.waitFor();
@@ -64,7 +64,13 @@ it('names a lost correction, leads on from a replaced version, and changes the l
     await list.getByRole('button', { name: 'Let it count' }).click();
     await page.getByText('This version is replaced by').getByRole('link', { name: 'december.pdf' }).waitFor();
     await list.getByRole('button', { name: 'It is another meeting' }).first().click();
-    await list.waitFor({ state: 'detached' });
+    await list.getByRole('button', { name: 'It is the same meeting' }).click();
+    await list.getByRole('button', { name: 'It is another meeting' }).first().click();
+    await list.getByText('Marked as another meeting:').waitFor();
+    await list.getByRole('button', { name: 'Join with another meeting…' }).click();
+    await page.getByRole('button', { name: 'Join: revised.pdf' }).click();
+    await list.getByRole('button', { name: 'It is another meeting' }).first().click();
+    await list.getByText('Marked as another meeting:').waitFor();
   } finally {
     await server.close();
   }

@@ -1,0 +1,95 @@
+// Which files are versions of one meeting by what they print, which of them counts, and how a person joins meetings.
+import fs from 'node:fs';
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { revisionOf } from '#catalogue/links/papers/names.ts';
+import { openOffice, order, run, versions } from './revisions.ts';
+
+const anonymous = { resident: 'Somebody' };
+
+it.each([
+  ['minutes (corrected).pdf', 'minutes v2.pdf'],
+  ['Minutes_Rev3.pdf', 'minutes v2.pdf'],
+  ['Referat rettet.pdf', 'Referat.pdf'],
+  ['Protokoll_korrigierte Fassung.pdf', 'Protokoll.pdf'],
+  ['signed/march.pdf', 'unsigned/march.pdf'],
+])('takes the name %s for later than %s', (later, earlier) => {
+  expect(revisionOf(later)).toBeGreaterThan(revisionOf(earlier));
+});
+
+it.each(['name', 'time'])('lets the shorter of two that come together count for its %s', async (sign) => {
+  await using office = await openOffice();
+  await office.save('a.pdf');
+  await office.save(sign === 'name' ? 'a amended.pdf' : 'b.pdf', anonymous);
+  if (sign === 'time') fs.utimesSync(path.join(office.folder, 'a.pdf'), 1e9, 1e9);
+  expect(await office.import()).not.toHaveProperty('unordered');
+  expect(await office.published()).toMatch(/^(?!.*Quill).*Somebody/s);
+});
+
+it('publishes neither of two that nothing orders, and fails until a person has chosen', async () => {
+  await using office = await openOffice();
+  await office.save('other.pdf', { subject: 'pond', day: '5 March 2024', resident: 'Ivo Marsh' });
+  await office.save('a.pdf');
+  const id = await office.save('b.pdf', anonymous);
+  for (const args of [
+    ['import', office.folder, '--already-public'],
+    ['import', office.folder],
+    ['update', '--quiet'],
+  ])
+    expect(await run(office, ...args)).toMatchObject({ code: 8, stderr: expect.stringContaining('neither is public') });
+  expect(await office.published()).toMatch(/^(?!.*rafters).*ducks/s);
+  expect((await run(office, 'publish', '--no-pdf', '--out', office.site)).stdout).toContain(
+    'nothing tells which is later',
+  );
+  expect(await versions(office, id)).toMatchObject({ isUnordered: true });
+  await order(office, 'order', id);
+  expect((await run(office, 'update')).code).toBe(0);
+  expect(await office.published()).toMatch(/^(?!.*Quill).*Somebody/s);
+});
+
+it('keeps two committees apart that share their members and all but one decision', async () => {
+  await using office = await openOffice();
+  await office.save('a.pdf', { committee: 'Highway Committee', remark: 'RESOLVED to replace the culvert.' });
+  await office.import();
+  await office.save('b.pdf', { committee: 'Cemetery Committee', remark: 'RESOLVED to repaint the railings.' });
+  await office.import();
+  expect(await office.published()).toMatch(/^(?=.*culvert).*railings/s);
+});
+
+it.each(['correction', 'metadata'])('joins minutes by the date that they print, despite a %s', async (how) => {
+  await using office = await openOffice();
+  const old = await office.save('a.pdf');
+  await office.import();
+  if (how === 'metadata') await office.archive.metadata({ id: old, set: { date: '2024-11-12' } });
+  else await office.archive.correct(old, [{ op: 'set', fact: 'date', values: { value: '2024-11-12' } }]);
+  const id = await office.save('signed.pdf', { sum: 1450 });
+  await office.import();
+  const draft = await office.save('draft.pdf', { kind: 'Draft minutes', sum: 1300 });
+  await office.import();
+  expect([await office.dates(), await order(office, id)]).toEqual([['2024-11-12'], [draft, old, id]]);
+});
+
+it('joins two meetings, undoes a take-out, and passes on a given date at once', async () => {
+  await using office = await openOffice();
+  const old = await office.save('a.pdf', { kind: 'Approved minutes' });
+  await office.import();
+  const id = await office.save('a.pdf', anonymous);
+  await office.import();
+  expect(await versions(office, 'take-out', id)).toMatchObject({ apart: [{ id: old }] });
+  expect(await versions(office, 'join', id, old)).toMatchObject({ versions: [{ id: old }, { id }], apart: [] });
+  expect((await run(office, 'versions', 'join', id, old)).stderr).toContain('one meeting already');
+
+  const draft = await office.save('b.pdf', { kind: 'Draft minutes', day: '14 January 2025', subject: 'pond' });
+  const signed = await office.save('c.pdf', {
+    day: '14 January 2025',
+    subject: 'clock',
+    sum: 90,
+    resident: 'Ivo Marsh',
+    closed: '10.15 pm',
+  });
+  await office.import();
+  await office.archive.metadata({ id: draft, set: { date: '2025-01-21' } });
+  expect(await office.dates()).toHaveLength(3);
+  expect(await order(office, 'join', signed, draft)).toEqual([draft, signed]);
+  expect((await run(office, 'query', 'SELECT max(date) FROM held_meetings')).stdout).toContain('2025-01-21');
+});
