@@ -1,13 +1,19 @@
-// Through any sequence of a council's and an archivist's steps, each followed by `update`, nothing hidden comes back on
-// the website or in Meilisearch, nothing open is missing, each meeting counts once, and addresses stay.
+// Through any sequence of a council's and an archivist's steps, each followed by `update`: no public output has a word that
+// the council no longer shows and nobody approved, unless its address went to the body's next meeting. Also, nothing
+// hidden comes back, nothing open is missing, each meeting counts once, and addresses stay.
+import { once } from 'node:events';
 import fs from 'node:fs';
+import http from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { chanceOf } from '#fixtures/chance.ts';
 import { everyText } from '#tests/exports/site/publishing.ts';
-import { startCouncilSite } from '#tests/servers/council-site.ts';
-import { startMeilisearch } from '#tests/servers/meilisearch.ts';
+import { sitePage, startCouncilSite } from '#tests/servers/council-site.ts';
+import { meilisearchKey, startMeilisearch } from '#tests/servers/meilisearch.ts';
 import { indexContent, searchEnvironment } from '#tests/servers/search.ts';
 import { openArchive } from '../../../index.ts';
+import { end, start } from '../../apps/command.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn } from './clerk.ts';
 
@@ -16,6 +22,13 @@ interface Version {
   readonly bytes: Buffer;
   /** A word that only this version has. */
   readonly mark: string;
+  readonly hasName: boolean;
+  /** For each address that no longer has it: whether the body's next meeting has got it. */
+  readonly left: Map<string, boolean>;
+  isWaiting: boolean;
+  isGone?: boolean;
+  /** It counted until it was gone, and no newer one has come. */
+  isDisplaced?: boolean;
 }
 
 interface Meeting {
@@ -25,7 +38,7 @@ interface Meeting {
   readonly surname: string;
   wording: Wording;
   name: string;
-  /** Oldest first. */
+  /** The last one counts. */
   readonly versions: Version[];
   readonly addresses: Set<string>;
   isMasked?: true;
@@ -34,17 +47,38 @@ interface Meeting {
   isRemoved?: true;
   /** The clerk has taken the resident's name out of the file. */
   isAnonymous?: true;
-  isTakenDown?: boolean;
-  isWaiting?: boolean;
 }
 
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
 const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
 /** A sequence takes each kind of step that is possible, and amends minutes to make others so. */
-const maxSteps = 20;
+const maxSteps = 30;
 
 const counted = `SELECT m.id, a.payee = 'Ashby Ltd' AS fixed FROM meetings m JOIN items i ON i.meeting = m.id
   JOIN decisions d ON d.item = i.id JOIN amounts a ON a.decision = d.id WHERE m.preferred ORDER BY m.date`;
+
+/** Passes all requests on. `onWrite` is called before each that changes documents. */
+async function startRelay(target: string) {
+  const server = http.createServer((request, response) => {
+    const { method, headers, url = '' } = request;
+    if (method !== 'GET' && /documents(?!\/fetch)/.test(url)) relay.onWrite();
+    const onward = http.request(target + url, { method, headers }, (reply) =>
+      reply.pipe(response.writeHead(reply.statusCode ?? 502, reply.headers)),
+    );
+    request.on('error', () => onward.destroy()).pipe(onward.on('error', () => response.destroy()));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  const relay = { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, onWrite: (): unknown => null };
+  return relay;
+}
+
+const takeDowns = {
+  'not found': { status: 404 },
+  redirect: { status: 301, headers: { location: '/minutes' } },
+  refusal: { status: 403 },
+  'an error page': { body: sitePage('Sorry, we cannot find that page', '') },
+};
 
 it.each(seeds)(
   'keeps the promises of an archive over time, with seed %i',
@@ -52,7 +86,8 @@ it.each(seeds)(
     const chance = chanceOf(seed);
     const [council, engine] = await Promise.all([startCouncilSite(), startMeilisearch()]);
     onTestFinished(engine.close);
-    const { at, must, run, update } = clerkIn({ ...searchEnvironment, MINUTEBOOK_PUBLICATION: '' });
+    const [relay, environment] = [await startRelay(engine.url), { ...searchEnvironment, MINUTEBOOK_PUBLICATION: '' }];
+    const { at, root, must, run, update } = clerkIn(environment);
     const archive = await openArchive(at('minutes-store'));
     onTestFinished(() => archive.close());
     const all = (
@@ -87,24 +122,46 @@ it.each(seeds)(
     const online = () => delivered().filter((meeting) => namesOf(meeting).length > 0);
 
     function serve(name: string, version: Version, bytes = version.bytes): void {
+      const before = served.get(name);
+      const [from, to] = [before, version].map((each) => all.find(({ versions }) => each && versions.includes(each)));
+      const isNext = !!from && !!to && all.indexOf(to) > all.indexOf(from) && !to.wording.committee;
+      before?.left.set(name, isNext);
+      version.left.delete(name);
       served.set(name, version);
       council.fail(`2024/${name}.pdf`, null);
       council.put(`2024/${name}.pdf`, bytes);
     }
-    function unserve(meeting: Meeting): void {
+    function unserve(meeting: Meeting, reply = chance.pick(Object.values(takeDowns))): void {
       for (const name of namesOf(meeting)) {
+        last(meeting).left.set(name, false);
         served.delete(name);
         council.unlink(`2024/${name}.pdf`);
-        council.fail(`2024/${name}.pdf`, chance.pick([404, 410]));
+        council.route(`/files/2024/${name}.pdf`, reply);
       }
     }
     async function deliver(meeting: Meeting, change: Wording = {}) {
       const mark = `lot${String.fromCharCode(97 + serial++).repeat(3)}`;
       meeting.wording = { ...meeting.wording, remark: `The clerk has written about ${mark}.`, ...change };
-      meeting.versions.push({ ...(await pdfOf(meeting.wording)), mark });
-      Object.assign(meeting, { isTakenDown: false, isWaiting: isRestricted });
+      for (const version of meeting.versions) version.isDisplaced = false;
+      const state = { hasName: !meeting.isAnonymous, left: new Map(), isWaiting: isRestricted };
+      meeting.versions.push({ ...(await pdfOf(meeting.wording)), mark, ...state });
       serve(meeting.name, last(meeting));
     }
+    /** What the council shows is the last version. */
+    function follow({ versions }: Meeting): void {
+      const shown = versions.filter((version) => served.values().some((each) => each === version));
+      for (const version of versions)
+        version.isGone =
+          !shown.includes(version) && (version.isGone || version.left.values().some((isNext) => !isNext));
+      const counting = versions.at(-1) as Version;
+      const next = shown.findLast(({ isDisplaced }) => counting.isGone || isDisplaced);
+      if (!next) return;
+      [counting.isDisplaced, next.isDisplaced] = [counting.isGone === true, false];
+      versions.push(...versions.splice(versions.indexOf(next), 1));
+    }
+    const hasOthers = (meeting: Meeting) => !meeting.isRemoved && served.size > namesOf(meeting).length;
+    const isPublic = (meeting: Meeting) =>
+      !(meeting.isWithdrawn || meeting.isRemoved || last(meeting).isGone || last(meeting).isWaiting);
     /** Each with the meetings to which it can be done now. */
     const steps: Record<string, [() => Meeting[], (meeting: Meeting) => unknown]> = {
       deliver: [() => all.filter(({ versions }) => versions.length === 0), deliver],
@@ -140,13 +197,51 @@ it.each(seeds)(
           serve(meeting.name, last(meeting));
         },
       ],
-      'take down': [
-        () => online().filter(({ isRemoved }) => !isRemoved && served.size > 1),
-        (meeting) => unserve(Object.assign(meeting, { isTakenDown: true })),
+      'put back': [
+        () => online().filter(({ versions, isRemoved }) => versions.length > 1 && !isRemoved),
+        (meeting) => {
+          const earlier = chance.pick(meeting.versions.slice(0, -1));
+          for (const name of namesOf(meeting)) serve(name, earlier);
+        },
       ],
+      overwrite: [
+        () => (stored().length > 1 ? online().filter(({ isRemoved }) => !isRemoved) : []),
+        (meeting) => {
+          const other = last(chance.pick(stored().filter((each) => each !== meeting)));
+          for (const name of namesOf(meeting)) serve(name, other);
+        },
+      ],
+      ...Object.fromEntries(
+        Object.entries(takeDowns).map(([way, reply]) => [
+          `take down with ${way}`,
+          [() => online().filter(hasOthers), (meeting: Meeting) => unserve(meeting, reply)],
+        ]),
+      ),
       return: [
-        () => stored().filter(({ isTakenDown }) => isTakenDown),
-        (meeting) => serve(Object.assign(meeting, { isTakenDown: false }).name, last(meeting)),
+        () => stored().filter((meeting) => last(meeting).isGone),
+        (meeting) => serve(meeting.name, last(meeting)),
+      ],
+      'kill an output': [
+        () => stored().filter(isPublic),
+        async (meeting) => {
+          await deliver(meeting);
+          const running = start(['update', '--jobs', '1'], root, environment);
+          relay.onWrite = () => running.kill('SIGKILL');
+          expect((await end(running)).signal).toBe('SIGKILL');
+          relay.onWrite = () => null;
+        },
+      ],
+      'empty an output': [
+        () => stored().filter(isPublic),
+        async () => {
+          const [index, headers] = [
+            `${engine.url}/indexes/minutebook-items`,
+            { authorization: `Bearer ${meilisearchKey}` },
+          ];
+          await fetch(`${index}/documents`, { method: 'DELETE', headers });
+          while (Object.keys(await indexContent('meilisearch', engine.url, 'minutebook-items')).length > 0)
+            await sleep(20);
+        },
       ],
       correct: [
         () => stored().filter(({ isCorrected }) => !isCorrected),
@@ -163,8 +258,7 @@ it.each(seeds)(
         },
       ],
       withdraw: [
-        () =>
-          done.length > 6 ? stored().filter(({ isWithdrawn, isWaiting }) => !isWithdrawn && isWaiting === false) : [],
+        () => (done.length > 12 ? stored().filter((meeting) => !meeting.isWithdrawn && !last(meeting).isWaiting) : []),
         (meeting) => {
           meeting.isWithdrawn = true;
           return chance.maybe(0.5) || isRestricted
@@ -179,17 +273,19 @@ it.each(seeds)(
       'restrict a body': [
         () => stored().filter(({ wording }) => wording.committee && !isRestricted && done.length > 8),
         (meeting) => {
-          [isRestricted, meeting.isWaiting] = [true, true];
+          isRestricted = true;
+          for (const version of meeting.versions) version.isWaiting = true;
           return run('publication', '--body', 'Staffing Committee', '--needs-approval');
         },
       ],
       approve: [
-        () => stored().filter(({ isWaiting, isWithdrawn, isTakenDown }) => isWaiting && !isWithdrawn && !isTakenDown),
-        (meeting) => must('corrections', 'clear', last(Object.assign(meeting, { isWaiting: false })).id),
+        () => stored().filter((meeting) => last(meeting).isWaiting && !meeting.isWithdrawn && !last(meeting).isGone),
+        (meeting) => must('corrections', 'clear', Object.assign(last(meeting), { isWaiting: false }).id),
       ],
     };
 
     async function check(): Promise<void> {
+      for (const meeting of delivered()) follow(meeting);
       expect((await update()).states).toMatch(/^\w+ (?:updated|unchanged) (?:updated|unchanged)$/);
       expect((await archive.query(counted)).flatMap(Object.values)).toEqual(
         stored().flatMap((each) => [last(each).id, Number(!!each.isCorrected)]),
@@ -198,9 +294,9 @@ it.each(seeds)(
       const outputs = Object.entries({ website: everyText(at('site')), index });
       for (const meeting of delivered()) {
         const { word, surname, versions, addresses } = meeting;
-        const isOpen = !(meeting.isWithdrawn || meeting.isRemoved || meeting.isTakenDown || meeting.isWaiting);
+        const isOpen = isPublic(meeting);
         const open = isOpen
-          ? [word, ...(meeting.isMasked || meeting.isAnonymous ? [] : [surname]), last(meeting).mark]
+          ? [word, ...(meeting.isMasked || !last(meeting).hasName ? [] : [surname]), last(meeting).mark]
           : [];
         const words = [word, surname, ...versions.map(({ mark }) => mark)];
         for (const [name, text] of outputs)
@@ -223,7 +319,7 @@ it.each(seeds)(
     for (const meeting of [first, second]) await deliver(meeting);
     await must('import', council.url, '--already-public', '--ocr', 'never');
     await must('publish', '--out', 'site', '--no-pdf');
-    await must('push', '--to', 'meilisearch', '--url', engine.url);
+    await must('push', '--to', 'meilisearch', '--url', relay.url);
     const untried = new Set(Object.keys(steps));
     try {
       while (untried.size > 0 && done.length < maxSteps) {
