@@ -223,6 +223,16 @@ export function isSameTitle(one: string, other: string): boolean {
   );
 }
 
+/** Like `isSameTitle`, for the names of bodies. It also allows other endings: "Byråd", "Byrådsmøde". */
+export function mayBeOneName(one: string, other: string): boolean {
+  const startsAlike = (left: string, right: string): boolean => left.startsWith(right.slice(0, stemLength));
+  const isSame = (left: string, right: string): boolean =>
+    startsAlike(left, right) || startsAlike(right, left) || isMisspelled(left, right);
+  return extraWords(nameWords(one), nameWords(other), isSame) !== null;
+}
+
+const stemLength = 5;
+
 function areDisjoint(one: Content, other: Content, field: 'number' | 'caseNumber'): boolean {
   const valuesOf = ({ headings }: Content): Set<string> =>
     new Set(headings.flatMap((heading) => heading[field] ?? []).map(slug));

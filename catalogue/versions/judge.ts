@@ -7,8 +7,8 @@ import {
   hasSameBusiness,
   haveOwnBusiness,
   headersDiffer,
-  isSameTitle,
   mayBeOneBody,
+  mayBeOneName,
   overlapOf,
   supersedes,
   type Version,
@@ -44,7 +44,8 @@ export function judge(preferred: Version, other: Version, occasion: Occasion): V
 /** The catalogue may take two committees with the same members for one body, so this goes by the names alone. */
 function areOfTwoBodies(one: Version, other: Version): boolean {
   if (one.isPaper || other.isPaper || one.names.length === 0 || other.names.length === 0) return false;
-  if (one.names.some((name) => other.names.some((each) => isSameTitle(each, name)))) return false;
+  if (one.names.some((name) => other.names.some((each) => mayBeOneName(each, name)))) return false;
+  if (one.isExtract() !== other.isExtract()) return false;
   const [own, others] = [one.content().words, other.content().words];
   return !own.isSubsetOf(others) && !others.isSubsetOf(own);
 }

@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { covers, readFileName } from '#catalogue/links/dates/file-names.ts';
-import { isSameTitle } from '#catalogue/versions/comparison.ts';
+import { mayBeOneName } from '#catalogue/versions/comparison.ts';
 import { type EarlierVersion, earlierVersions } from '#catalogue/versions/lists.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { TaskContext } from '../archive/context.ts';
@@ -39,7 +39,7 @@ const readMeetings = (db: DatabaseSync): Meeting[] =>
   );
 
 /** A take-down does not wait for a check that fails. */
-function unlessOurs(error: unknown): undefined {
+export function unlessOurs(error: unknown): undefined {
   if (!(error instanceof MinutebookError)) throw error;
 }
 
@@ -74,5 +74,5 @@ function isNextMeeting({ date, path, language, bodyId, body }: Meeting, next: Me
   const isNamed = (day: string): boolean => named.some((reading) => covers(reading, day));
   if (isNamed(next.date) && !isNamed(date)) return false;
   const hasOtherId = bodyId !== null && next.bodyId !== null && bodyId !== next.bodyId;
-  return !hasOtherId && (body === null || next.body === null || isSameTitle(body, next.body));
+  return !hasOtherId && (body === null || next.body === null || mayBeOneName(body, next.body));
 }

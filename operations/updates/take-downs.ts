@@ -10,7 +10,7 @@ import { keyOf } from '#sources/earlier-downloads.ts';
 import { type HeldFile, type Holdings, sightingOf } from '#sources/holdings.ts';
 import { DownloadError, failureAt } from '#sources/web/failures.ts';
 import type { TaskContext } from '../archive/context.ts';
-import { type HeldMeetings, readHeldMeetings } from './held-meetings.ts';
+import { type HeldMeetings, readHeldMeetings, unlessOurs } from './held-meetings.ts';
 import { changePlace, isPaused, readPlaces } from './places.ts';
 
 export type Losses = Pick<SourceChanges, 'gone' | 'restored' | 'unchecked'> & {
@@ -30,10 +30,13 @@ const hasReturned = ({ places }: HeldFile): boolean =>
 export async function followTakeDowns(context: TaskContext, holdings: Holdings): Promise<Losses[]> {
   const { store, catalogue } = context;
   const { places } = await readPlaces(store);
-  return Array.fromAsync(holdings.starts, (address) => {
+  const all = await Array.fromAsync(holdings.starts, (address) => {
     const source = places.find((each) => each.place === address && !isPaused(store, each));
     return lossesOf(context, address, holdings.filesAt(address), source);
   }).finally(catalogue.allChanged);
+  // A version that counts again takes over the corrections at once.
+  if (all.some(({ restored }) => restored?.length)) await context.protectAll(null).catch(unlessOurs);
+  return all;
 }
 
 async function lossesOf(context: TaskContext, address: string, files: HeldFile[], source?: Place): Promise<Losses> {
