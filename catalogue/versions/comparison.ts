@@ -223,15 +223,16 @@ export function isSameTitle(one: string, other: string): boolean {
   );
 }
 
+const stemLength = 4;
+
 /** Like `isSameTitle`, for the names of bodies. It also allows other endings: "Byråd", "Byrådsmøde". */
 export function mayBeOneName(one: string, other: string): boolean {
-  const startsAlike = (left: string, right: string): boolean => left.startsWith(right.slice(0, stemLength));
+  const startsAlike = (left: string, right: string): boolean =>
+    left === right || (right.length >= stemLength && left.startsWith(right.slice(0, stemLength)));
   const isSame = (left: string, right: string): boolean =>
     startsAlike(left, right) || startsAlike(right, left) || isMisspelled(left, right);
   return extraWords(nameWords(one), nameWords(other), isSame) !== null;
 }
-
-const stemLength = 5;
 
 function areDisjoint(one: Content, other: Content, field: 'number' | 'caseNumber'): boolean {
   const valuesOf = ({ headings }: Content): Set<string> =>

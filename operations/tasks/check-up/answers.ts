@@ -12,7 +12,7 @@ import { defineTask } from '../task.ts';
 /** Settles a doubt of the check-up, and returns the edits, dates and kind that were saved for it. */
 export const settleDoubt = defineTask({
   input: z.strictObject({ id: z.string(), answer: z.string().optional(), author: z.string().optional() }),
-  async run({ store, catalogue, rebuilder }, { id, answer, author }) {
+  async run({ store, catalogue, rebuilder, protectAll }, { id, answer, author }) {
     const settlement =
       (await catalogue.read(false, (db) => payeeSettlement(db, id))) ??
       (await catalogue.read(
@@ -21,6 +21,7 @@ export const settleDoubt = defineTask({
       ));
     const undo = await saveSettlement(settlement, { store, rebuilder, author: localAuthor(author) });
     await catalogue.linksEdited();
+    if (undo.edits?.some(({ subject }) => subject === 'copy')) await protectAll(null);
     return { ...settlement, undo };
   },
 });
