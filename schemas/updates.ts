@@ -45,7 +45,7 @@ export const storedPlace = z.object({
     .array(z.string())
     .optional()
     .describe('ids of files that got a stricter answer with their body; meanwhile, new files need approval'),
-  /** 0.18.0 stored none, and kept the answers of its `subfolders` here. See operations/updates/answers/migration.ts. */
+  /** 0.18.0 stored none, and kept the answers of its `subfolders` here. See operations/earlier/sources.ts. */
   formatVersion: z.literal(2).optional(),
   subfolders: z
     .array(z.object({ folder: z.string(), answer: z.enum([...publicationAnswer.options, 'none']) }))

@@ -187,6 +187,9 @@ export class WebDelivery {
       // Other bytes from another source's address may have the same words, which its own update finds out.
       if (document.isUnwanted)
         return this.holdings.noteReply(key, isSame ? 'file' : document.isLeftOut ? 'nothing' : undefined);
+      // Without a link, a redirect to another document is a way of saying that this one is gone.
+      const isRedirected = before?.validators.final && got?.validators.final !== before.validators.final;
+      if (!isSame && !isListed && !document.isLeftOut && isRedirected) return this.holdings.noteReply(key, 'refusal');
       const listing = isSame ? null : await this.#listingOf(document, got, file);
       const stored =
         before?.files.map(({ id, ...names }) => ({ ...names, storedId: id, isFromElsewhere: true as const })) ?? [];

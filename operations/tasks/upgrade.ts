@@ -7,8 +7,8 @@ import { completeArrivals } from '#pipeline/store/records/arrivals.ts';
 import { updateAllCurrentKeys } from '#pipeline/store/records/current-keys.ts';
 import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { TaskContext } from '../archive/context.ts';
+import { convertSources } from '../earlier/sources.ts';
 import type { RunHooks } from '../runs/run.ts';
-import { readSources } from '../updates/answers/migration.ts';
 import { isUpgradeDue } from '../upgrade/due.ts';
 import { listChecks, readFindings, saveFindings, survey } from '../upgrade/survey.ts';
 import { retry } from './process/retry.ts';
@@ -36,7 +36,7 @@ export const upgrade = defineTask({
       signal.throwIfAborted();
       await saveFindings(store, 'before', found);
     }
-    await readSources(store);
+    await convertSources(store);
     await completeArrivals(store);
     const answered = await answerMissing(context, answerIn(options), call);
     const run = await retry.run(context, retry.input.parse({}), call);

@@ -10,7 +10,7 @@ import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { realPath } from '#pipeline/system/local-paths.ts';
 import { isReadOnly } from '#pipeline/system/system-errors.ts';
-import { type Place, storedPlace } from '#schemas/updates.ts';
+import { isSource, type Place, storedPlace } from '#schemas/updates.ts';
 
 const folder = 'updates/places/';
 const prefixOf = (id: string): string => `${folder}${id}/`;
@@ -41,6 +41,11 @@ export async function readPlaces(store: Store): Promise<{ places: Place[]; damag
     else if (value) places.push({ ...value, id });
   }
   return { places: places.sort((one, other) => one.added.localeCompare(other.added)), damaged };
+}
+
+export async function readSources(store: Store): Promise<{ sources: Place[]; damaged: string[] }> {
+  const { places, damaged } = await readPlaces(store);
+  return { sources: places.filter(isSource), damaged };
 }
 
 const isIn = (inner: string, outer: string): boolean => `${inner}/`.startsWith(outer.replace(/\/?$/, '/'));

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import PQueue from 'p-queue';
 import * as z from 'zod';
 import type { TaskContext } from '#operations/archive/context.ts';
+import { convertSources } from '#operations/earlier/sources.ts';
 import { isStricter } from '#operations/updates/answers/nesting.ts';
 import { localAuthor } from '#pipeline/jobs/review/corrections/local.ts';
 import {
@@ -45,6 +46,7 @@ export const answerPublication = defineTask({
     const { store, catalogue } = context;
     if (answer && !all && body === undefined && !answered && paths.length + documents.length === 0)
       throw new InputError([], 'Say which files the answer is for: a folder, a body, some documents, or all');
+    if (answer) await convertSources(store);
     const ofBody = body === undefined ? undefined : await catalogue.read(false, (db) => filesOfBody(db, body));
     const papersOf = (files: Iterable<string>): Promise<Set<string>> =>
       catalogue.read(false, (db) => papersOfFiles(db, new Set(files)));

@@ -2,9 +2,9 @@
 import PQueue from 'p-queue';
 import { readProtected } from '#catalogue/protection/meeting.ts';
 import { approvalsIn } from '#catalogue/versions/taking-over/corrections.ts';
-import { readSources } from '#operations/updates/answers/migration.ts';
 import { around, contains, isStricter, isSubfolder, strictestOf } from '#operations/updates/answers/nesting.ts';
 import { meaningsOf } from '#operations/updates/answers/restrict.ts';
+import { readSources } from '#operations/updates/places.ts';
 import { filesOfSources } from '#operations/updates/sources.ts';
 import {
   answerAfter,

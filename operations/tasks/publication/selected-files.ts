@@ -6,7 +6,7 @@ import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { currentBodyId } from '#catalogue/current-ids.ts';
 import { paperKinds } from '#catalogue/links/papers/documents.ts';
 import { bodiesMatching } from '#exports/selection/filter.ts';
-import { readSources } from '#operations/updates/answers/migration.ts';
+import { readSources } from '#operations/updates/places.ts';
 import { filesOfSources, isFrom } from '#operations/updates/sources.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { findDocument, listDocuments } from '#pipeline/store/records/repository.ts';
@@ -41,7 +41,7 @@ export async function filesOfSource(store: Store, source: Place): Promise<Set<st
     starts.has(keyOf(source.place)),
   );
   const own = [
-    ...downloads.flatMap(({ files }) => files),
+    ...downloads.flatMap(({ history }) => history.flat()),
     ...found.filter((file) => isOnly && isFrom(source, file.path)),
   ];
   return stored.intersection(new Set(own.map(({ id }) => id)));

@@ -1,6 +1,5 @@
 // Carries an answer for a folder, a body or the archive over to the sources, whose new files it concerns.
 
-import { readSources } from '#operations/updates/answers/migration.ts';
 import { isStricter, strictestOf } from '#operations/updates/answers/nesting.ts';
 import {
   liftRestrictions,
@@ -9,6 +8,7 @@ import {
   sourcesInside,
   waitForFiles,
 } from '#operations/updates/answers/restrict.ts';
+import { readSources } from '#operations/updates/places.ts';
 import type { Answered, GivenAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { AnswerChange, AnswerReport, AnswerRequest } from '#schemas/edits/publication-answer.ts';

@@ -3,10 +3,10 @@ import path from 'node:path';
 import * as z from 'zod';
 import { checkedDefaults } from '#catalogue/links/edits/organization-requests.ts';
 import type { TaskContext } from '#operations/archive/context.ts';
+import { convertSources } from '#operations/earlier/sources.ts';
 import { checkFilters, sourceFilters } from '#operations/runs/options.ts';
-import { readSources } from '#operations/updates/answers/migration.ts';
 import { restrictSource, sourcesInside } from '#operations/updates/answers/restrict.ts';
-import { idOf, isPaused, rememberPlace, requireNoSiteAt } from '#operations/updates/places.ts';
+import { idOf, isPaused, readSources, rememberPlace, requireNoSiteAt } from '#operations/updates/places.ts';
 import { sourceAt } from '#operations/updates/sources.ts';
 import { eachInBucket } from '#pipeline/jobs/intake/files/bucket-sources.ts';
 import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
@@ -102,6 +102,7 @@ export const addSource = defineTask({
     const { store } = context;
     const id = idOf(source);
     if (source.kind === 'bucket') await requireNoSiteAt(store, source.place);
+    await convertSources(store);
     const { sources } = await readSources(store);
     // Its finding aid may hold restrictions. The refusal of private addresses also binds a later `minutebook update`.
     const earlier = sources.find((each) => each.id === id && !isPaused(store, each));

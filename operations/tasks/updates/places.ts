@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import * as z from 'zod';
-import { readSources } from '#operations/updates/answers/migration.ts';
+import { convertSources } from '#operations/earlier/sources.ts';
 import { readUpdates } from '#operations/updates/history.ts';
 import {
   changePlace,
@@ -89,7 +89,7 @@ export const keepPublic = defineTask({
 export const resumePlaces = defineTask({
   input: z.strictObject({ name: name.optional() }),
   async run({ store }, { name: given }) {
-    await readSources(store);
+    await convertSources(store);
     const { places } = await readPlaces(store);
     const paused = (given === undefined ? places : withSubfolders(places, find(places, given))).filter((place) =>
       isPaused(store, place),

@@ -1,5 +1,6 @@
 // Gives each file of an import or an update its publication answer. See docs/publishing.md#which-answer-a-file-gets.
 
+import { convertSources } from '#operations/earlier/sources.ts';
 import type { Warning } from '#operations/tasks/warning.ts';
 import type { InputFile } from '#pipeline/jobs/intake/files/input-files.ts';
 import { defaultAnswer } from '#pipeline/jobs/intake/publication-answer.ts';
@@ -12,9 +13,8 @@ import {
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { PublicationAnswer, StricterFile } from '#schemas/edits/publication-answer.ts';
 import type { Place } from '#schemas/updates.ts';
-import { changePlace, forgetPlace, idOf, isPaused, losesFindingAid } from '../places.ts';
+import { changePlace, forgetPlace, idOf, isPaused, losesFindingAid, readSources } from '../places.ts';
 import { isLocalPath, sourceAt } from '../sources.ts';
-import { readSources } from './migration.ts';
 import { around, contains, isStricter, isSubfolder, sitesOf, strictestOf } from './nesting.ts';
 import { restrictFolders, sourcesInside } from './restrict.ts';
 
@@ -42,6 +42,7 @@ type Named = Pick<Place, 'kind' | 'place'>;
 export async function openAnswers(store: Store, delivery: Delivery): Promise<DeliveryAnswers> {
   const { options, isUpdate } = delivery;
   const { paths } = options;
+  await convertSources(store);
   const { sources, damaged } = await readSources(store);
   const whole = sources.filter((each) => !isSubfolder(each));
   const named = paths.flatMap((each) => sourceAt(each) ?? []);

@@ -1,22 +1,14 @@
-// Reads the sources of a store, and first converts those of 0.18.0, so that no command can miss their restrictions.
+// Converts the sources of 0.18.0, so that no command that writes answers can miss their restrictions.
 import { readBodyAnswers } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { isSource, type Place } from '#schemas/updates.ts';
-import { changePlace, readPlaces } from '../places.ts';
-import { around, isStricter, resolved, strictestOf } from './nesting.ts';
-import { addSubfolder, restrictSource, setWaiting } from './restrict.ts';
-
-export async function readSources(store: Store): Promise<{ sources: Place[]; damaged: string[] }> {
-  const { places, damaged } = await readPlaces(store);
-  const sources = places.filter(isSource);
-  const old = sources.filter(({ formatVersion }) => formatVersion === undefined);
-  if (old.length === 0) return { sources, damaged };
-  await migrate(store, old);
-  return readSources(store);
-}
+import { around, isStricter, resolved, strictestOf } from '../updates/answers/nesting.ts';
+import { addSubfolder, restrictSource, setWaiting } from '../updates/answers/restrict.ts';
+import { changePlace, readSources } from '../updates/places.ts';
 
 /** Each step can be repeated, and the last marks the sources as converted. */
-async function migrate(store: Store, sources: readonly Place[]): Promise<void> {
+export async function convertSources(store: Store): Promise<void> {
+  const sources = (await readSources(store)).sources.filter(({ formatVersion }) => formatVersion === undefined);
+  if (sources.length === 0) return;
   const subfolders = sources.flatMap((source) =>
     (source.subfolders ?? []).map(({ folder, answer }) => ({ source, place: resolved(source.place, folder), answer })),
   );
