@@ -34,7 +34,7 @@ import { arrivalOf, storedVersionsIn } from '../versions/tables.ts';
 import { carriedCorrections } from '../versions/taking-over/corrections.ts';
 import { restrictionHolds, takeOverMetadata, takeOverWithdrawal } from '../versions/taking-over/files.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
-import { neededIn, neededInPublic, type Sources } from './needed.ts';
+import { neededIn, neededInPublic, sourceIds } from './needed.ts';
 import { extractsSql, pairsSql, relations } from './pairs.ts';
 import { minutesOfAgendas } from './papers/agendas.ts';
 import { possiblePapers } from './papers/closed.ts';
@@ -229,10 +229,6 @@ export async function inheritProtection(
     if (documents[id]) documents[id] = { ...documents[id], hold: 'superseded', awaits: undefined, isUnordered: true };
   return { documents, inheritances };
 }
-
-const sourceIds = ({ versions, rivals, siblings, minutes, listings, copies }: Sources): string[] => [
-  ...new Set([...versions, ...rivals, ...siblings, ...minutes, ...listings.map(({ meeting }) => meeting), ...copies]),
-];
 
 /** Within one meeting, the mask of a file asks about the other forms of the name by itself. */
 async function nameMasks(store: Store, read: ReadCatalogue): Promise<NameMask[]> {

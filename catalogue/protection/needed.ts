@@ -31,6 +31,10 @@ export interface Sources {
   readonly predecessors: readonly { readonly id: string; readonly isReplaced: boolean }[];
 }
 
+export const sourceIds = ({ versions, rivals, siblings, minutes, listings, copies }: Sources): string[] => [
+  ...new Set([...versions, ...rivals, ...siblings, ...minutes, ...listings.map(({ meeting }) => meeting), ...copies]),
+];
+
 export function neededIn(target: Meeting, meetings: readonly Meeting[], sources: Sources): Protection[] {
   const { versions, rivals, siblings, extracts, minutes, spellings, listings } = sources;
   const others = meetings.filter(({ record }) => [versions, rivals, siblings].some((ids) => ids.includes(record.id)));

@@ -91,6 +91,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/remove/remove.ts',
     'operations/remove/returned.ts',
     'operations/runs/successors.ts',
+    'operations/tasks/check-up/answers.ts',
     'operations/tasks/masks/inherit.ts',
     // It only says whether a mask keeps a followed search off the website.
     'operations/tasks/news.ts',
@@ -98,6 +99,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/tasks/store/remove.ts',
     'operations/tasks/upgrade.ts',
     'operations/tasks/versions.ts',
+    'operations/updates/held-meetings.ts',
     'operations/updates/inputs.ts',
     'operations/updates/output-kinds.ts',
     'operations/updates/output-problems.ts',

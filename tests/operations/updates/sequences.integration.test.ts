@@ -1,53 +1,20 @@
 // Through any sequence of a council's and an archivist's steps, each followed by `update`: no public output has a word that
 // the council no longer shows and nobody approved, unless its address went to the body's next meeting. Also, nothing
 // hidden comes back, nothing open is missing, each meeting counts once, and addresses stay.
-import { once } from 'node:events';
 import fs from 'node:fs';
-import http from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { chanceOf } from '#fixtures/chance.ts';
 import { everyText } from '#tests/exports/site/publishing.ts';
-import { sitePage, startCouncilSite } from '#tests/servers/council-site.ts';
+import { startCouncilSite } from '#tests/servers/council-site.ts';
 import { meilisearchKey, startMeilisearch } from '#tests/servers/meilisearch.ts';
 import { indexContent, searchEnvironment } from '#tests/servers/search.ts';
 import { openArchive } from '../../../index.ts';
 import { end, start } from '../../apps/command.ts';
+import { startRelay } from '../../servers/relay.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn } from './clerk.ts';
-
-interface Version {
-  readonly id: string;
-  readonly bytes: Buffer;
-  /** A word that only this version has. */
-  readonly mark: string;
-  readonly hasName: boolean;
-  /** For each address that no longer has it: whether the body's next meeting has got it. */
-  readonly left: Map<string, boolean>;
-  isWaiting: boolean;
-  isGone?: boolean;
-  /** It counted until it was gone, and no newer one has come. */
-  isDisplaced?: boolean;
-}
-
-interface Meeting {
-  readonly month: string;
-  /** A word that only this meeting has. */
-  readonly word: string;
-  readonly surname: string;
-  wording: Wording;
-  name: string;
-  /** The last one counts. */
-  readonly versions: Version[];
-  readonly addresses: Set<string>;
-  isMasked?: true;
-  isCorrected?: true;
-  isWithdrawn?: true;
-  isRemoved?: true;
-  /** The clerk has taken the resident's name out of the file. */
-  isAnonymous?: true;
-}
+import { type Meeting, takeDowns, type Version } from './council.ts';
 
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
 const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
@@ -56,29 +23,6 @@ const maxSteps = 30;
 
 const counted = `SELECT m.id, a.payee = 'Ashby Ltd' AS fixed FROM meetings m JOIN items i ON i.meeting = m.id
   JOIN decisions d ON d.item = i.id JOIN amounts a ON a.decision = d.id WHERE m.preferred ORDER BY m.date`;
-
-/** Passes all requests on. `onWrite` is called before each that changes documents. */
-async function startRelay(target: string) {
-  const server = http.createServer((request, response) => {
-    const { method, headers, url = '' } = request;
-    if (method !== 'GET' && /documents(?!\/fetch)/.test(url)) relay.onWrite();
-    const onward = http.request(target + url, { method, headers }, (reply) =>
-      reply.pipe(response.writeHead(reply.statusCode ?? 502, reply.headers)),
-    );
-    request.on('error', () => onward.destroy()).pipe(onward.on('error', () => response.destroy()));
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => server.close().closeAllConnections());
-  const relay = { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, onWrite: (): unknown => null };
-  return relay;
-}
-
-const takeDowns = {
-  'not found': { status: 404 },
-  redirect: { status: 301, headers: { location: '/minutes' } },
-  refusal: { status: 403 },
-  'an error page': { body: sitePage('Sorry, we cannot find that page', '') },
-};
 
 it.each(seeds)(
   'keeps the promises of an archive over time, with seed %i',
