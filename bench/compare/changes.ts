@@ -3,7 +3,18 @@ import { type Difference, type FactKind, listDifferences } from '#pipeline/jobs/
 import type { Entry } from '#pipeline/jobs/reextract/facts.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 
-export const measures = ['meetings', 'dates', 'organisations', 'items', 'decisions', 'outcomes', 'sums'] as const;
+export const measures = [
+  'meetings',
+  'dates',
+  'organisations',
+  'attendees',
+  'items',
+  'decisions',
+  'outcomes',
+  'elected',
+  'movers',
+  'sums',
+] as const;
 export type Measure = (typeof measures)[number];
 type List = Exclude<Measure, 'outcomes'>;
 
@@ -29,19 +40,26 @@ const lists: readonly [List, FactKind, [string, ...string[]]][] = [
   ['meetings', 'meeting', ['start']],
   ['dates', 'meeting', ['date']],
   ['organisations', 'meeting', ['organization']],
+  ['attendees', 'attendance', ['name']],
   ['items', 'item', ['title', 'number']],
   ['decisions', 'decision', ['text', 'operative', 'outcome']],
+  ['elected', 'decision', ['name']],
+  ['movers', 'vote', ['mover', 'seconder']],
   ['sums', 'decision', ['sum']],
 ];
 
 /** Decisions are listed by meeting, so that one is still compared when its item is added, divided or lost. */
-export function readMeetingOf({ id, file, meeting, items }: MinutesRecord, sums: readonly string[]): ReadMeeting {
+export function readMeetingOf(
+  { id, file, meeting, attendance, items }: MinutesRecord,
+  sums: readonly string[],
+): ReadMeeting {
   const { date, organization } = meeting;
   const start = `page ${file.part?.firstPage ?? 1}`;
   const facts = {
     meetings: [{ start }],
     dates: date === null ? [] : [{ date }],
     organisations: organization === null ? [] : [{ organization }],
+    attendees: attendance.map(({ name, status, role }) => ({ name, status, role })),
     items: items.map(({ title, number, level }) => ({ title, number, level })),
     decisions: items
       .flatMap(({ decisions }) => decisions)
@@ -50,6 +68,10 @@ export function readMeetingOf({ id, file, meeting, items }: MinutesRecord, sums:
         operative: operative?.map((part) => singleSpaced(part.text)).join(' ') ?? null,
         outcome,
       })),
+    elected: items
+      .flatMap(({ decisions }) => decisions.flatMap(({ elected = [] }) => elected))
+      .map(({ name, office }) => ({ name, office })),
+    movers: items.flatMap(({ votes }) => votes.flatMap(({ mover, seconder }) => (mover ? { mover, seconder } : []))),
     sums: sums.toSorted().map((sum) => ({ sum })),
   };
   return { id, file: (file.path ?? file.name) + (file.part ? `, ${start}` : ''), facts };

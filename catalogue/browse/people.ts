@@ -54,7 +54,16 @@ const personRow = listedPerson.extend({
   meetingCount: z.int().describe('meetings that list the person or record their vote; 0 if attendance is unknown'),
   attendancePercent: z.number().nullable().describe('of all meetings that list the member; null for other people'),
   unknownMeetings: z.int().describe('further meetings of the term, which do not say whether the member came'),
-  votes: z.object({ moved: z.int(), opposed: z.int(), abstained: z.int() }).optional(),
+  votes: z
+    .object({
+      moved: z.int(),
+      opposed: z.int(),
+      abstained: z.int(),
+      unknownMovers: z
+        .int()
+        .describe('motions at meetings of the person whose mover is unknown, so `moved` may be too low'),
+    })
+    .optional(),
   bodies: z.array(seat).describe('those that the row covers: first where the person is a member, then by meetings'),
 });
 
@@ -65,6 +74,14 @@ export type PeoplePage = z.infer<typeof peoplePage>;
 const shownTerm = `SELECT office, role, first_date AS firstDate, last_date AS lastDate, confirmed FROM office_terms
   WHERE person IN ${chosenIds} AND office_key <> 'unknown' AND office_key NOT LIKE 'other-%'
   ORDER BY confirmed DESC, office_key IN ('${[...singleOffices].join("', '")}') DESC, last_date DESC, first_date DESC, id LIMIT 1`;
+
+/** A body whose minutes never name a mover has no count to complete. */
+const unknownMovers = `WITH attended AS (
+    SELECT v.mover_person, m.scope FROM meetings m JOIN items i ON i.meeting = m.id JOIN votes v ON v.item = i.id
+    WHERE m.preferred AND m.id IN (SELECT meeting FROM attendance
+      WHERE person IN ${chosenIds} AND status NOT IN ('absent', 'excused', 'substituted') AND role NOT IN ('staff', 'guest')))
+  SELECT total(unknown) AS count FROM (SELECT count(*) - count(mover_person) AS unknown FROM attended
+    GROUP BY scope HAVING count(mover_person) > 0)`;
 
 export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>): PeoplePage {
   const { q, per, sort, order, cursor, limit } = query;
@@ -82,6 +99,7 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
   const rateOf = reader(attendancePercent(chosenIds));
   const unknown = db.prepare('SELECT total(unknown) AS count FROM attendance_rate WHERE person = ?');
   const decisionsOf = decisionCounter(db);
+  const unmovedOf = reader(unknownMovers);
   const keyOf = {
     moved: (seats: Seat[]) => decisionsOf(seats, 'moved'),
     opposed: (seats: Seat[]) => decisionsOf(seats, 'opposed'),
@@ -128,7 +146,12 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
         attendancePercent: rateOf(seats)?.percent ?? null,
         unknownMeetings: seats.reduce((sum, { id }) => sum + Number(unknown.get(id)?.count), 0),
         bodies: seats,
-        ...(query.votes && { votes: Object.fromEntries(votingRoles.map((role) => [role, decisionsOf(seats, role)])) }),
+        ...(query.votes && {
+          votes: {
+            ...Object.fromEntries(votingRoles.map((role) => [role, decisionsOf(seats, role)])),
+            unknownMovers: unmovedOf(seats)?.count,
+          },
+        }),
       };
     }),
     next: people.length > cursor + limit ? String(cursor + limit) : null,

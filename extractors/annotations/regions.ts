@@ -6,7 +6,7 @@ import { overlap, united } from './spans.ts';
 /**
  * A `history` has labels or dated heads. A `quotation` tells of another meeting in running text, a `correction` quotes
  * its minutes, and a `report` gives what was decided elsewhere. An `agenda` is wording that was only proposed.
- * A `note` stands in the margin.
+ * A `note` stands in the margin. An `ending` is a signature, or a closing remark on all decisions.
  */
 export type RegionKind =
   | 'history'
@@ -19,6 +19,7 @@ export type RegionKind =
   | 'form'
   | 'table'
   | 'appendix'
+  | 'ending'
   | 'footer'
   | 'note';
 
@@ -46,6 +47,7 @@ const admitted: Readonly<Record<RegionKind, { only: readonly string[] } | { not:
   table: { not: ['attendee', 'location'] },
   // The attendance sheet is often appended.
   appendix: { only: ['attachment', 'attendee', ...meetingFields] },
+  ending: { not: ['decision', 'operative', 'vote', 'detail'] },
   footer: { only: [] },
   note: { not: ['heading', 'decision', 'operative'] },
 };

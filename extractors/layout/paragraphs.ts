@@ -87,7 +87,7 @@ function continues(
   if (/\p{L}[¬⸗‗]$/u.test(above.text.slice(-3)) && /^[¬⸗‗]?\p{L}/u.test(line.text)) return true;
   if (Math.abs(above.size - line.size) > t.sameSizePt || !isOneWeight(above, line)) return false;
   if (startsCapitals(above, line) || startsHeading(above, line) || endsHeading(paragraph, line)) return false;
-  if (isEntry(above, line) || isNextFile(first, above, line) || [first, line].every(hasBoldLabel)) return false;
+  if (isEntry(above, line) || isNextFile(first, above, line) || isNextField(first, above, line)) return false;
   if (!isFull(above, line, rightEdge) && !runsOn(above, line, rightEdge) && !isJustified(paragraph, line)) return false;
   if (
     opensEntry(line.text) &&
@@ -206,7 +206,13 @@ function isEntry(line: Line, next: Line): boolean {
   return line.text.endsWith(':') || (/^\p{Lu}/u.test(next.text) && !/^[-,\u00AD]$/u.test(line.text.slice(-1)));
 }
 
-/** `**Present:** Ann Holm` and `**Absent:** Bo Ek` are two fields, however full the first line is. */
+/** `Present: Ann Holm` and `Absent: Bo Ek` are two fields, however full the first line is, unless it ends within a name or a sentence. */
+function isNextField(first: Line, above: Line, line: Line): boolean {
+  const hasLabel = ({ text }: Line): boolean => /^\p{Lu}[\p{L}/-]{2,24}(?: [\p{L}/-]{1,24}){0,2}: \p{Lu}/u.test(text);
+  const isWhole = /(?:[,;)]|\p{Lu}\S{0,30} \p{Lu}\S{1,30})$/u.test(above.text.slice(-64));
+  return [first, line].every(hasBoldLabel) || ([first, line].every(hasLabel) && isWhole);
+}
+
 function hasBoldLabel({ words, boldLead, text }: Line): boolean {
   return /^\p{Lu}/u.test(text) && words[boldLead - 1]?.word.text.endsWith(':') === true;
 }

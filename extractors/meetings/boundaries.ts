@@ -14,7 +14,7 @@ import { boundaryAbove } from './position.ts';
 import { recurringOpenings } from './recurrence.ts';
 import { foldedText, keyOf, type RowText, rowTextOf } from './rows.ts';
 import { hasKnownTemplate, listsAttendees, type Signals, scoreOf, signalsOf } from './signals.ts';
-import { hasOwnTitlePage, isSecondSitting } from './sittings.ts';
+import { hasOwnHeading, hasOwnTitlePage, isSecondSitting } from './sittings.ts';
 import { splitThresholds as t } from './thresholds.ts';
 import { wholeMinutes } from './whole-minutes.ts';
 
@@ -204,7 +204,8 @@ function startSignals(
   if (kind === 'sameDay' && hasOwnTitlePage(text, header, current)) return signalsOf(text, header, earlier, false);
   if (kind === 'sameDay' && !isSecondSitting(text, header, current)) return null;
   const signals = signalsOf(text, header, earlier, kind === 'newDate');
-  const isStrong = scoreOf(signals) >= t.score[kind] && isPlausible(signals, kind);
+  const isHeaded = kind === 'sameDay' && hasOwnHeading(text, header, current);
+  const isStrong = isHeaded || (scoreOf(signals) >= t.score[kind] && isPlausible(signals, kind));
   // The approval of earlier minutes reads much like an opening.
   const isSupported =
     isLearned &&

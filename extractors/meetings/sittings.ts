@@ -1,6 +1,16 @@
 // Tells another meeting on the same day from a further part of the current one.
 import { followsMark, isMarkedClosed, isStillClosed } from './closed-parts.ts';
-import { datesIn, fieldCount, isAttendance, isClosing, isEmphasised, isTitle, mentions, timeIn } from './cues.ts';
+import {
+  datesIn,
+  fieldCount,
+  isAttendance,
+  isClosing,
+  isEmphasised,
+  isProse,
+  isTitle,
+  mentions,
+  timeIn,
+} from './cues.ts';
 import { type Header, headingOf } from './headers.ts';
 import { foldedText, keyOf, type RowText, type TextRow, wordsOf } from './rows.ts';
 import { listsAttendees } from './signals.ts';
@@ -42,6 +52,20 @@ export function hasOwnTitlePage(text: RowText, header: Header, current: Header):
   if (isClosedPart(text, header, current)) return false;
   if (saysClosed(text, header.rows)) return true;
   return ![current, header].some((each) => isMarkedClosed(text, each)) && !isStillClosed(text, header, current);
+}
+
+/** A second sitting needs no sign of the first one's end, if each has its attendees and this one is titled as other minutes. */
+export function hasOwnHeading(text: RowText, header: Header, current: Header): boolean {
+  const title = text.rows[header.title];
+  const heading = headingOf(text, header);
+  return (
+    title !== undefined &&
+    (header.opensPage || isEmphasised(title)) &&
+    heading.some((row) => !row.isRunning && !isProse(row) && mentions('minutes', row.folded, text.lexicon)) &&
+    [header, current].every(({ rows }) => rows.some((row) => isAttendance(row, text.lexicon))) &&
+    hasOtherTitle(text, header, current) &&
+    !isResumed(text, header)
+  );
 }
 
 /** The time beside the date of a heading, alone or with a label. Below a running header, the page's text has other times. */

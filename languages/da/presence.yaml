@@ -45,10 +45,12 @@ changes:
   - attended: ['{name} (deltog|var til stede|var tilstede) kun (i|under|ved|til) <item>']
   - missed: ['{name} (var|er|erklærede sig|blev erklæret) inhabil* … og (forlod|forlader|deltog ikke)']
 turns:
-  - recusal: [inhabil*]
+  - recusal: [inhabil*,
+      habilitet*, interessekonflikt*, personlig* interesse*]
   - departure: ['(til|indtil|frem til) (punkt|pkt.|pkt|sag) #']
 returns: [(kom|kommer|vendte|vender) tilbage, (var|er) tilbage, genindtrådte, genindtræder,
   '(indtrådte|indtræder|deltog|deltager|[kom|trådte] ind|ankom) [i mødet] igen']
 attendedFor: ['[deltog|deltager|til stede|tilstede] [kun] (under|i|ved|til)', kun]
 itemWords: [punkter, sag nr., punkt nr.]
 inPerson: [fysisk, personligt, fysisk fremmøde]
+sitting: [består … af, (ser|så) … således ud, (er|var) … sammensat, ikke på valg]

@@ -23,3 +23,4 @@ deciding: [(har|havde) … (godkendt|vedtaget|besluttet|afvist|bevilget|afslået
 advising: [(har|havde) … (anbefalet|indstillet), anbefalede, indstillede]
 rulings: [afgørelse*, afgjort, afgjorde, kendelse*]
 agents: [(godkendt|vedtaget|besluttet|afvist|bevilget) (af|i)]
+allDecisions: ['(alle|samtlige) [mødets|dagens|ovenstående] (beslutninger|beslutningerne|afstemninger|vedtagelser)']

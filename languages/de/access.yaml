@@ -96,3 +96,4 @@ codeLabels: [az, aktenzeichen, geschäftszeichen, kassenzeichen, akten, konto, b
   police, policen, schaden, vertrag, auftrag, kunden, mitglieds, darlehen, zähler, serien, iban]
 phoneCountries: [de, at, ch]
 genitives: [es, ens]
+ends: ['[und] (ende|beendet) [um]']

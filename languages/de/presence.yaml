@@ -53,7 +53,8 @@ changes:
       '{name} (ist|war) (bei|zu|für) <item> … wegen befangenheit']
   - arrival: ['{name} (betritt|betrat) [wieder] den (sitzungssaal|sitzungsraum|raum|saal)']
 turns:
-  - recusal: [befangen*, ausstand]
+  - recusal: [befangen*, ausstand,
+      mitwirkungsverbot*, ausschließungsgr*, persönlich* beteilig*, interessenkonflikt*, sonderinteresse*, widerstreit*]
   - absence: [ohne]
   - arrival: ['ab tagesordnungspunkt #']
   - departure: ['bis [zum|zu] (top|punkt|tagesordnungspunkt) #']
@@ -62,3 +63,4 @@ returns: [(kehrt|kehrte|kehren|kehrten|kommt|kam) … zurück, (nimmt|nahm|nehme
 attendedFor: ['[anwesend] [nur] (zu|bei|für|während|von) [den|dem]', nur]
 itemWords: [pkt., top (ö|n)]
 inPerson: [in präsenz, persönlich, vor ort]
+sitting: [besteht … aus, setzt sich … zusammen, (bleiben|bleibt) im amt]

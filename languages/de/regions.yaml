@@ -25,3 +25,4 @@ deciding: ['(hat|hatte) … [*] [*] [*] (zugestimmt|beschlossen|genehmigt|abgele
 advising: ['(hat|hatte) … [*] [*] [*] (empfohlen|befürwortet)', empfahl]
 rulings: [entschieden, entschied, entscheidung*, urteil*]
 agents: [(wurde|wurden) … (vom|von der|im)]
+allDecisions: [(alle|sämtliche) (beschlüsse|abstimmungen|entscheidungen)]

@@ -186,3 +186,4 @@ codeLabels: [account, acct, invoice, cheque, check, case, docket, file, ref, ref
   charity, registration, vat, abn, iban, isbn, serial]
 phoneCountries: [gb, us, ie, au, nz]
 genitives: []
+ends: ['[and] [time] (exited|exit|ended|end|out|came out|concluded|returned|reconvened) [at]']

@@ -87,7 +87,7 @@ sentences:
       'attendance … included {names}']
   - present people: ['{names} (present|in attendance)']
 otherMeetings: ['(last|previous|prior|preceding|earlier|that) [*] (meeting|session|hearing)', last (month|time)]
-singleVotes: [(for|during|from|on|at|of|when) (the|this|that) (vote|voting|ballot|motion)]
+singleVotes: [(for|during|from|in|on|at|of|when) (the|this|that) (vote|voting|ballot|motion)]
 exceptions: ['no (apology|apologies) (was|were|had been) received from {names}',
   'all … present (except|with the exception of|excluding|other than|save|but|apart from) [for] {names}',
   'present (except|with the exception of|excluding|other than) [for] {names}',

@@ -58,3 +58,4 @@ rulings: [decision*, decided, determined, ruled, ruling*]
 agents: ['(approved|adopted|granted|refused|rejected|denied|dismissed|allowed|permitted) [unanimously] by']
 own: [resolved, agreed, decided (to|that), proposed (by|that), moved, seconded, motion, ratif*, object*, support*,
   recommend*, no comment*]
+allDecisions: ['all [of] [the] [above] (decisions|votes|resolutions) [above|at …|of …|taken|made] (were|was) … (unanimous*|without dissent|by consensus)', 'all [the] decisions']

@@ -74,3 +74,4 @@ codeLabels: [cif, nif, cuenta, factura, expediente, expte, partida, póliza, sin
   referencia, registro, iban]
 phoneCountries: [es, mx]
 genitives: []
+ends: ['[y] (fin|finalizada) [a las]']

@@ -22,3 +22,4 @@ deciding: [(ha|había) (aprobado|acordado|concedido|denegado|rechazado), aprobó
 advising: [(ha|había) (recomendado|dictaminado), recomendó, dictaminó]
 rulings: [resuelto, resolvió, resolución, resoluciones, sentencia*]
 agents: [(aprobad*|concedid*|denegad*|rechazad*) por]
+allDecisions: [(todos los acuerdos|todas las decisiones)]

@@ -40,8 +40,10 @@ changes:
   - missed: ['{name} ei osallistunut <item>',
       '{name} (ilmoitti|totesi) … (esteellinen|esteelliseksi|esteellisyyde*) … ja poistui']
 turns:
-  - recusal: [esteelli*, jäävi*]
+  - recusal: [esteelli*, jäävi*,
+      jääv*]
 returns: [palasi, palasivat, (saapui|tuli) takaisin]
 attendedFor: ['[läsnä|paikalla] vain']
 itemWords: ['§:(n|t|ien|ssä|stä|ään|iin)', pykäl*, kohda*, kohtien, kohtaan, asian, asioiden]
 inPerson: [paikan päällä]
+sitting: []

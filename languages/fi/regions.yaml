@@ -20,3 +20,4 @@ deciding: [(on|oli) … (hyväksynyt|päättänyt|hylännyt|myöntänyt), hyväk
 advising: [(on|oli) … (puoltanut|suositellut), puolsi, suositteli]
 rulings: [päätös, ratkaisu*, ratkaissut, ratkaisi, (antanut|antoi) … päätö*]
 agents: []
+allDecisions: [kaikki päätökset]

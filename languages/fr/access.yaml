@@ -76,3 +76,4 @@ codeLabels: [siret, siren, compte, facture, dossier, parcelle, parcelles, cadast
   contrat, marché, permis, référence, réf, tva, iban]
 phoneCountries: [fr, be, ch, ca]
 genitives: []
+ends: ['[et] (fin|reprise) [à]']

@@ -23,3 +23,4 @@ deciding: ['(a|avait) [déjà] (approuvé|adopté|décidé|accordé|refusé|reje
 advising: [(a|avait) (recommandé|émis un avis|donné un avis|rendu un avis)]
 rulings: [statué, décision*, jugement*]
 agents: [(approuvé*|adopté*|accordé*|refusé*|rejeté*|validé*) par]
+allDecisions: [(toutes les|l'ensemble des) (décisions|délibérations)]

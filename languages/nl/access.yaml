@@ -82,3 +82,4 @@ codeLabels: [kvk, rekening, factuur, zaak, kenmerk, dossier, onderneming, polis,
   kadastraal, referentie, btw, iban]
 phoneCountries: [nl, be]
 genitives: []
+ends: ['[en] (einde|heropend|beëindigd) [om]']

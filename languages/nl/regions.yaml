@@ -23,3 +23,4 @@ deciding: ['(heeft|had) … [*] [*] [*] (goedgekeurd|besloten|beslist|ingestemd|
 advising: [(heeft|had) … geadviseerd, adviseerde]
 rulings: [uitspraak, uitspraken, beslist, beslissing*]
 agents: [(goedgekeurd|vastgesteld|afgewezen|verleend|geweigerd) door]
+allDecisions: [alle (besluiten|beslissingen|stemmingen)]

@@ -93,3 +93,4 @@ codeLabels: [org, organisasjon, konto, faktura, sak, saker, arkivsak, kid, ordre
   medlems, lån, måler, matrikkel, prosjekt, referanse, ref, iban]
 phoneCountries: ['no']
 genitives: []
+ends: ['[og] (slutt|avsluttet|gjenåpnet) [kl|kl.]']

@@ -45,10 +45,12 @@ changes:
   - missed: ['{name} (var|er|ble|erklærte seg|ble erklært|ble kjent) (inhabil*|ugild*) … og (forlot|fratrådte|gikk)']
   - arrival: ['{name} tiltrer']
 turns:
-  - recusal: [inhabil*, ugild*]
+  - recusal: [inhabil*, ugild*,
+      habilitet*, interessekonflikt*]
   - departure: ['(til|inntil|fram til|frem til) (sak|punkt|pkt.) #']
 returns: [(kom|kommer|vendte) (tilbake|attende), gjeninntrådte,
   '(tiltrådte|tiltrer|deltok|[kom|trådte] inn|[tok] sete) [møtet] igjen']
 attendedFor: ['[deltok|møtte|til stede|tilstede] [bare|kun] (under|i|ved|til)', bare, kun]
 itemWords: [saker, saka, sak nr., ps]
 inPerson: [fysisk, personlig, fysisk oppmøte]
+sitting: [består … av, (er|var) … sammensatt, ikke på valg]

@@ -23,3 +23,4 @@ deciding: [(har|hadde) … (godkjent|vedtatt|besluttet|avvist|bevilget|avslått)
 advising: [(har|hadde) … (anbefalt|innstilt), anbefalte, innstilte]
 rulings: [avgjørelse*, avgjort, avgjorde, vedtak]
 agents: [(godkjent|vedtatt|besluttet|avvist|avslått) (av|i)]
+allDecisions: ['(alle|samtlige) [møtets] (beslutninger|beslutningene|vedtak|vedtakene|avstemninger|valg og vedtak)']

@@ -41,10 +41,12 @@ changes:
   - attended: ['{name} (só|apenas) (esteve presente|participou) (no|nos) <item>']
   - missed: ['{name} não (participou|participaram|tomou parte) (no|nos) <item>']
 turns:
-  - recusal: [impedid*, impedimento, conflito de interesse*]
+  - recusal: [impedid*, impedimento, conflito de interesse*,
+      escusa]
   - arrival: ['desde o ponto #']
   - departure: ['até o (ponto|item) #']
 returns: [regress*, reentr*, voltou, voltaram, retorn*]
 attendedFor: ['[presente] [só|apenas] (no|nos|para o|para os|do|dos|durante o|durante os)', só, apenas]
 itemWords: [(ponto|pontos) (n.º|nº)]
 inPerson: [presencial, presencialmente]
+sitting: [(é|fica) (compost*|constituíd*)]

@@ -21,3 +21,4 @@ deciding: [(tinha|havia) (aprovado|deliberado|concedido|rejeitado), aprovou, del
 advising: [(tinha|havia) recomendado, recomendou]
 rulings: [decidiu, decisão, decisões, acórdão*]
 agents: [(aprovad*|concedid*|indeferid*|rejeitad*) (pelo|pela)]
+allDecisions: [todas as (deliberações|decisões)]

@@ -86,3 +86,4 @@ codeLabels: [dnr, diarie, ärende, org, organisation, konto, bankgiro, plusgiro,
   medlems, lån, mätar, fastighet, projekt, referens, ref, iban]
 phoneCountries: [se, fi]
 genitives: []
+ends: ['[och] (slut|avslutades|avslutad) [kl|kl.]']

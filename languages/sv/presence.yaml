@@ -41,10 +41,12 @@ changes:
   - missed: ['{name} (anmälde|anmäler) jäv … och (lämnade|lämnar|deltog inte|deltar inte)',
       '{name} (deltog|deltar) (inte|ej) (i|vid|under) <item>']
 turns:
-  - recusal: [jäv, jävig*]
+  - recusal: [jäv, jävig*,
+      intressekonflikt*]
   - arrival: ['från (§|punkt|ärende) #']
   - departure: ['(till|fram till) (§|punkt|ärende) #']
 returns: [återkom, återkommer, återvände, återvänder, (kom|kommer) tillbaka, återinträd*]
 attendedFor: ['[deltog|närvarande] [endast|bara] (under|i|vid)', endast, bara, tjänstgör*, tjg]
 itemWords: [punkter, ärenden, paragraf*]
 inPerson: [på plats, fysiskt]
+sitting: [består … av]

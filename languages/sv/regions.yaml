@@ -22,3 +22,4 @@ deciding: [(har|hade) … (godkänt|antagit|beslutat|avslagit|beviljat), godkän
 advising: [(har|hade) … tillstyrkt, tillstyrkte]
 rulings: [beslut, dom, avgörande*, avgjort, avgjorde]
 agents: [(godkänts|godkändes|antagits|antogs|beviljats|beviljades|avslogs) av]
+allDecisions: ['(alla|samtliga) [mötets|stämmans] (beslut|besluten|omröstningar)']

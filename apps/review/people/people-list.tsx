@@ -136,6 +136,9 @@ export function PeopleList(): ReactNode {
                             </Link>
                           ) : (
                             <span className="muted">–</span>
+                          )}{' '}
+                          {role === 'moved' && votes && votes.unknownMovers > 0 && (
+                            <Badge tone="warning">{t.unknownMovers(votes.unknownMovers)}</Badge>
                           )}
                         </td>
                       ))}

@@ -1,6 +1,6 @@
 // Finds the candidates that a sentence names, each with an office.
 import { isOldText } from '#extractors/languages/old-spelling.ts';
-import type { Span } from '#extractors/text/span.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { areListed, endWithSuffix, followsArticle, type Name, namesIn, wordBefore } from './names.ts';
 import { labelOf, officeCues, officeFor } from './offices.ts';
 import { isParty } from './parties.ts';
@@ -9,7 +9,8 @@ import { cuesIn, detailWords, hasCue } from './words.ts';
 
 export interface Candidate {
   readonly name: Name;
-  readonly office: Span | undefined;
+  /** Null if it is not printed, and is not that of the item's title either. */
+  readonly office: Span | null | undefined;
 }
 
 /** Between a single unknown word and the words that elect or nominate it: at most two other words. */
@@ -37,8 +38,36 @@ export function candidatesAt(sentence: Span, place: Place): Candidate[] {
     place,
   );
   const names = withoutOthers(all, sentence, place);
-  const officeOf = officeFor(sentence, names, all, place);
-  return names.map((name) => ({ name, office: label ?? officeOf(name) }));
+  return clausesOf(sentence, names, place).flatMap(({ isAdded, ...clause }, i) => {
+    const own = names.filter((name) => overlaps(name, clause));
+    const officeOf = officeFor(clause, own, all, place);
+    return own.map((name) => ({ name, office: (i === 0 && label) || officeOf(name) || (isAdded ? null : label) }));
+  });
+}
+
+/**
+ * An office belongs to the names of its own clause. Another begins at "with", or after the verb of the one before.
+ *
+ *   Bo Ek was re-elected | with Ida Lund as deputy.      Bo Ek was re-elected, | and Ida Lund became secretary.
+ */
+function clausesOf(sentence: Span, names: readonly Name[], place: Place): (Span & { readonly isAdded?: boolean })[] {
+  const { folded, lexicon } = place.segmented;
+  const { electing, accompanying } = detailWords(lexicon);
+  const { general, presence } = lexicon.language;
+  const cuts = names.slice(1).flatMap((name, i) => {
+    const between = { start: names[i]?.end ?? sentence.start, end: name.from };
+    const word = wordBefore(name, folded);
+    const isAdded = cuesIn(accompanying, folded, between).some(({ end }) => end === name.from - 1);
+    const isJoined = presence.alongWith.some((words) => sliceOf(folded, between).endsWith(words));
+    const isLinked =
+      [...general.and, ...presence.but].includes(word) || /[,;] $/u.test(folded.slice(between.start, name.from));
+    const verbs = cuesIn(electing, folded, between).filter(
+      (cue) => !bracketsIn(between, folded).some((each) => overlaps(each, cue)),
+    );
+    const hasOffice = officeCues({ start: name.end, end: sentence.end }, place).length > 0;
+    return (isAdded && !isJoined) || (isLinked && verbs.length > 0 && hasOffice) ? { start: name.from, isAdded } : [];
+  });
+  return [{ start: sentence.start }, ...cuts].map((clause, i) => ({ ...clause, end: cuts[i]?.start ?? sentence.end }));
 }
 
 /** "Gdr. Ole Holm, Ringby og Bo Ek, Øster Ringby": old minutes give each person's village. */

@@ -14,6 +14,7 @@ import { choosesThing } from './choices.ts';
 import { namesIn } from './names.ts';
 import { labelOf, officeCues, officesIn, withCommittee } from './offices.ts';
 import { cite, isCarried, type Place, passagesOf, personIdOf, sentencesOf, surroundings, wordsIn } from './place.ts';
+import { sittingLists } from './sitting.ts';
 import { cuesIn, detailWords, hasCue } from './words.ts';
 
 /** Words of a list entry besides its names and offices, such as an address. */
@@ -40,7 +41,7 @@ export function electedOf(place: Place, operative: readonly DecisionPart[]): Ele
   const own = candidatesIn(rowsOf(labelled, place), place);
   const referred = operative.flatMap(({ evidence }) => passagesOf(segmented.layout, evidence));
   const named = own.length > 0 ? own : candidatesIn(rowsOf(referred, place), place);
-  const candidates = elects(place) ? withNominees(named, place) : named;
+  const candidates = withoutSitting(elects(place) ? withNominees(named, place) : named, place);
   if (candidates.length === 0) return [];
   const choice = {
     titles: [place.segment.title],
@@ -121,9 +122,11 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
   for (const sentence of sentences.flatMap((each) => entriesOf(each, place))) {
     // "Elected 2013" marks a sitting member, except in the minutes of that year.
     const exclusions = cuesIn(notElected, folded, sentence);
-    const isExcluded = exclusions.length > 0 && !exclusions.some((cue) => year && sliceOf(folded, cue).endsWith(year));
+    const isLifted = exclusions.slice(-1).some((cue) => isElectedAfter(cue, sentence, place));
+    const isExcluded =
+      exclusions.length > 0 && !isLifted && !exclusions.some((cue) => year && sliceOf(folded, cue).endsWith(year));
     const found = isExcluded || hasCue(defeated, folded, sentence) ? [] : candidatesAt(sentence, place);
-    const withOffice = found.map((each) => ({ ...each, office: each.office ?? opening }));
+    const withOffice = found.map((each) => ({ ...each, office: each.office === undefined ? opening : each.office }));
     if (electsOffice(sentence) || (isOpen && isEntry(sentence, found, place))) stated.push(...withOffice);
     else if (isElection && hasCue(nominating, folded, sentence)) nominated.push(...withOffice);
     if (found.length > 0) continue;
@@ -132,18 +135,35 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
     if (offices.length > 0) opening = opensList && offices.length === 1 ? offices[0] : undefined;
     if (opensList && (isExcluded || electsOffice(sentence))) isOpen = !isExcluded;
   }
-  return stated.length > 0 ? withoutSitting(stated, sentences, place) : nominated;
+  return stated.length > 0 ? stated : nominated;
 }
 
-/** "Elects Bo Ek, which makes the board:" above a list that repeats him. The others on it already had their seats. */
-function withoutSitting(all: Candidate[], sentences: readonly Span[], { segmented }: Place): Candidate[] {
-  const { folded, lexicon } = segmented;
-  const cuesOf = (span: Span): number => cuesIn(detailWords(lexicon).electing, folded, span).length;
-  const lead = sentences.findLast((each) => cuesOf(each) > 0);
-  if (!lead || folded[lead.end - 1] !== ':' || cuesOf(lead) > 1) return all;
-  const named = all.filter(({ name }) => name.start < lead.end);
-  const listed = all.slice(named.length).map(({ name }) => sliceOf(folded, name));
-  return named.some(({ name }) => name.start >= lead.start && listed.includes(sliceOf(folded, name))) ? named : all;
+/** In a list of sitting members, only a bracket can say that one of them is new: "Bo Ek (re-elected)". */
+function withoutSitting(all: readonly Candidate[], place: Place): readonly Candidate[] {
+  if (all.length === 0) return all;
+  const { folded, lexicon } = place.segmented;
+  const rows = rowsOf([place.segment.body], place).flatMap((row) => entriesOf(row, place));
+  const isListed = (row: Span): boolean => isEntry(row, candidatesAt(row, place), place);
+  const lists = sittingLists(rows, isListed, place);
+  return all.filter(({ name }) => {
+    const list = lists.find((each) => overlap(each, name) > 0);
+    const bracket = list && bracketsIn(list, folded).find(({ start }) => start === name.end + 1);
+    return !list || (bracket && hasCue(detailWords(lexicon).electing, folded, bracket));
+  });
+}
+
+/** "Bo Ek was retiring ~and was re-elected~": the last word on the same person counts. */
+function isElectedAfter(cue: Span, sentence: Span, place: Place): boolean {
+  const { layout, folded, lexicon } = place.segmented;
+  const { electing, nominating } = detailWords(lexicon);
+  const rest = { start: cue.end, end: sentence.end };
+  const [link = ''] = /\p{L}{1,8}/u.exec(sliceOf(folded, rest)) ?? [];
+  return (
+    lexicon.language.general.and.includes(link) &&
+    !/\p{Lu}/u.test(sliceOf(layout.text, rest)) &&
+    hasCue(electing, folded, rest) &&
+    !hasCue(nominating, folded, rest)
+  );
 }
 
 /** A paragraph that joins several lines of the form "Office: Name" is split into them. */

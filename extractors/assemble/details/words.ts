@@ -11,7 +11,7 @@ const against = (rows: Lexicon['language']['votes']['spoken']): string[] =>
   rows.flatMap(([option, phrases]) => (option === 'no' ? phrases : []));
 
 export const detailWords = perLexicon(
-  ({ language: { decisions, details, meeting, results, sums, votes } }: Lexicon) => ({
+  ({ language: { decisions, details, meeting, presence, results, sums, votes } }: Lexicon) => ({
     recommendations: listMatcher(details.recommendations),
     motions: listMatcher(details.motions),
     following: listMatcher(details.following),
@@ -70,6 +70,8 @@ export const detailWords = perLexicon(
     electing: listMatcher(details.electing),
     nominating: listMatcher(details.nominating),
     notElected: listMatcher(details.notElected),
+    sitting: listMatcher(presence.sitting),
+    accompanying: listMatcher(presence.besides),
     defeated: listMatcher(details.defeated),
     withholding: listMatcher(details.withholding),
     awaiting: listMatcher(details.awaiting),

@@ -6,15 +6,16 @@ import type { Lexicon } from '#extractors/languages/lexicon.ts';
 import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
 import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
 import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { findDates } from '#extractors/text/dates.ts';
 import { fold } from '#extractors/text/folding.ts';
-import { findPhrases, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { findPhrases, hasPhrase, type PhraseMatcher, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
 import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
 import { overlaps, type Span } from '#extractors/text/span.ts';
 import type { Decision, DocumentKind, MinutesRecord } from '#schemas/record.ts';
 import { isCancelled } from './cancellation.ts';
 import { lineSigns } from './line-signs.ts';
 import { kindMatchers, type Title } from './matchers.ts';
-import { headsSeveralMeetings, isOfMinutes, type Titled, titleOf, withoutAppendixLabel } from './title.ts';
+import { headsSeveralMeetings, isOfMinutes, type Titled, titleOf, titlesIn, withoutAppendixLabel } from './title.ts';
 import { minutesWeight, type Sign, weights } from './weights.ts';
 
 export interface Weighed extends Pick<MinutesRecord, 'attendance' | 'items'> {
@@ -56,7 +57,29 @@ const entryWords = 3;
 /** About when word processors replaced minute books. */
 const firstModernYear = '1985';
 
+/** Minutes that are typed below their notice are weighed without it. */
 export function weighKind(document: Weighed): Weighing {
+  const whole = weighed(document);
+  const from = whole.kind === 'agenda' ? minutesBelowNotice(document) : undefined;
+  if (from === undefined) return whole;
+  const below = weighed({ ...document, body: '\n'.padStart(from) + document.body.slice(from) });
+  return below.kind === 'minutes' && below.signs.includes('reported') ? below : whole;
+}
+
+/** The offset of a line that is titled as minutes of no other day, directly above items that start again. */
+function minutesBelowNotice({ body, meeting, lexicon }: Weighed): number | undefined {
+  const lines = /(?<=\n)(\p{Lu}.{2,110})(?=((?:\n.{1,300}){0,8}?)\n(?:\p{L}{2,8}\.? |§ ?)?1[.):]?\s)/gu;
+  return body
+    .slice(0, searchedLength)
+    .matchAll(lines)
+    .find(([, line = '', below = '']) => {
+      const title = startsWithPhrase(kindMatchers(lexicon).titles, fold(line));
+      const dates = findDates(fold(line + below), lexicon.calendar);
+      return title && titlesIn(fold(line), lexicon).some(isOfMinutes) && dates.every(({ iso }) => iso === meeting.date);
+    })?.index;
+}
+
+function weighed(document: Weighed): Weighing {
   const { body, margins, items, lexicon, isPart } = document;
   const lines = lineSigns(body.slice(0, searchedLength), items, lexicon);
   const entries = listedDecisions(items);

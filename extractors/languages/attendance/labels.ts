@@ -17,7 +17,7 @@ import type { Span } from '#extractors/text/span.ts';
 import { type Lexicon, perLexicon } from '../lexicon.ts';
 import { isPartyName, nameWordsOf } from '../names/name-words.ts';
 import type { ColumnKind, ListOf, ListStatus, Office } from '../word-lists/attendance-words.ts';
-import { officeOf } from './roles.ts';
+import { officeOf, partsOf } from './roles.ts';
 import { attendanceThresholds as t } from './thresholds.ts';
 
 export type Label =
@@ -55,14 +55,39 @@ export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label 
   if (bare === '' || bare.length > t.labelCharacters || partCount(bare) > t.labelWords) return null;
   const { lists, stops, remote, media, elections } = matchersOf(lexicon);
   const whole = wholeIn(lists, bare)?.meaning;
-  const office = officeOf(bare, lexicon);
+  const office = officeOf(bare, lexicon) ?? (loose ? electedOffice(bare, lexicon) : null);
   if (office && isOfficeLabel(office)) return { kind: 'office', office };
+  if (isJointLabel(bare, lexicon)) return { kind: 'list', status: 'present', of: 'people' };
   if (whole) return { kind: 'list', ...whole };
   if (wholeIn(stops, bare)) return { kind: 'stop' };
   if (wholeIn(remote, bare) && !wholeIn(media, bare)) return { kind: 'list', status: 'remote', of: 'people' };
   const inside = loose && !/[,.;]\s/u.test(bare) ? looseMatch(lists, bare) : null;
   if (inside && hasPhrase(elections, bare)) return { kind: 'stop' };
   return inside ? { kind: 'list', ...inside } : null;
+}
+
+const electedOf = perLexicon(({ language: { attendance, details } }) => ({
+  electing: listMatcher(details.electing),
+  offices: phraseMatcher(attendance.meetingOffices),
+}));
+
+/** "Elected as teller:" is the label of that office of the meeting. */
+function electedOffice(label: string, lexicon: Lexicon): Office | null {
+  const { electing, offices } = electedOf(lexicon);
+  const words = label.split(' ');
+  const office = words.length === 3 ? wholeIn(offices, words[2] ?? '') : null;
+  return office && wholeIn(electing, words[0] ?? '') ? office.meaning : null;
+}
+
+/** "Present and absent" names two statuses. Its list is read as that of those present, with the absences that it states. */
+export function isJointLabel(label: string, lexicon: Lexicon): boolean {
+  const parts = partsOf(label, lexicon);
+  const lists =
+    parts.length > 1 ? parts.flatMap((part) => wholeIn(matchersOf(lexicon).lists, part)?.meaning ?? []) : [];
+  return (
+    lists.some(({ status, of }) => status === 'present' && (of === 'people' || of === 'members')) &&
+    lists.some(({ status }) => status === 'absent' || status === 'excused')
+  );
 }
 
 /** `Labour: Ann Holm, Bo Ek`: a party or its letter heads a group within the list. */

@@ -57,7 +57,8 @@ export function officeOf(label: string, lexicon: Lexicon): Office | null {
 
 const andOf = perLexicon(({ language }) => language.general.and.map((word) => ` ${word} `));
 
-function partsOf(title: string, lexicon: Lexicon): string[] {
+/** Between slashes, commas, brackets and the words for "and". */
+export function partsOf(title: string, lexicon: Lexicon): string[] {
   const parts = andOf(lexicon).reduce<string[]>(
     (list, word) => list.flatMap((part) => part.split(word)),
     title.split(/[/,;&(]/u),

@@ -12,6 +12,7 @@ export const regionMatchers = perLexicon(({ language: { regions, attendance, dec
   departures: phraseMatcher(attendance.changes.filter(([change]) => change === 'departure')),
   noBusiness: listMatcher(regions.noBusiness),
   adjourning: listMatcher(regions.adjourning),
+  allDecisions: listMatcher(regions.allDecisions),
   drafts: listMatcher(regions.drafts),
   submitted: listMatcher(regions.submitted),
   minutes: listMatcher(regions.minutes),

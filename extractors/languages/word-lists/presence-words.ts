@@ -65,6 +65,8 @@ export const presenceWords = z.strictObject({
   councillors: phrases,
   /** Words that limit an absence to a part of the meeting: "during this item". */
   singleItems: phrases,
+  /** Words that introduce the members of a body as it stands: "consists of". */
+  sitting: phrases,
   /** Words that say that the meeting goes on after a break, or on another day. */
   resumed: phrases,
   /** Labels that only say how people took part, and may head the speakers under "Public comment". */

@@ -56,6 +56,8 @@ export const regionWords = z.strictObject({
   permits: phrases.default([]),
   /** Verdicts that only the deciding authority can give, so that they need no such heading. */
   grants: phrases.default([]),
+  /** The opening words of a remark on the whole meeting: "All decisions". */
+  allDecisions: phrases.default([]),
   /** Bodies that only comment. */
   consultees: phrases.default([]),
   /** Bodies that decide, unless they belong to one that only comments. */

@@ -16,9 +16,11 @@ import type { Row } from '../rows.ts';
 const t = {
   /** Distance (em) at which the first row of a page is put below the last of the page before: that of table rows. */
   rowPitchEm: 1.8,
+  /** The same for the rest of a row that the page break has cut: that of lines in a cell. */
+  linePitchEm: 1.2,
   /** Rows of a table lie at most this far apart (em); a running header lies further from the text. */
   adjacentEm: 3,
-  /** Lines of a list of people or votes have at most so many words, but for this share. Columns of prose are not joined. */
+  /** Lines of a list of people or votes have at most so many words, but for this share. Prose is joined only where a row is cut. */
   cellWords: 5,
   longShare: 0.15,
   /** A table that ends above this share of the page's height was not cut off, unless its header or its marks recur. */
@@ -124,26 +126,39 @@ function join(open: Body, before: Body, next: Body, kinds: Map<Line, FurnitureKi
   const repeated = repeatedRows(table, rest);
   const first = rest[repeated];
   if (captions < 0 || !first || table.length > t.maxRows) return false;
-  const down = last.baseline + t.rowPitchEm * last.size - first.baseline;
+  const isCutRow = repeated > 0 && continuesRow(table, rest[0], first);
+  const down = last.baseline + (isCutRow ? t.linePitchEm : t.rowPitchEm) * last.size - first.baseline;
   const across = shiftOf(table, rest);
   const lower = rest.slice(repeated).map((row) => moved(row, across, down));
   const run = parallelRun([...table, ...lower], 0);
   const taken = run.rows.slice(table.length);
   const end = before.rows.at(-1 - footer.length)?.baseline ?? 0;
   const isCutOff = end > t.fullPageShare * before.page.height;
-  if (taken.length === 0 || !isShort(run.rows.flatMap(({ lines }) => lines))) return false;
+  if (taken.length === 0 || !(isCutRow || isShort(run.rows.flatMap(({ lines }) => lines)))) return false;
   if (repeated > 0 ? !keepsWidths(table, rest, across) : !continuesWithoutHeader(table, run, isCutOff)) return false;
 
   for (const { lines } of [...footer, ...next.rows.slice(0, captions)])
     for (const line of lines) kinds.set(line, isContinuedNote(line) ? 'table-header' : 'running-line');
   for (const { lines } of rest.slice(0, repeated)) for (const line of lines) kinds.set(line, 'table-header');
-  const reach = t.rowPitchEm * last.size;
+  // The rules that close the two halves of a row do not divide it.
+  const reach = isCutRow ? 0 : t.rowPitchEm * last.size;
   const above = open.page.rules.filter(({ y1, y2 }) => Math.min(y1, y2) < last.baseline + reach);
   const below = next.page.rules.filter(({ y1, y2 }) => Math.max(y1, y2) > first.baseline - reach);
   open.page = { ...open.page, rules: [...above, ...below.map((rule) => movedRule(rule, across, down))] };
   open.rows = [...upper, ...taken];
   next.rows = rest.slice(repeated + taken.length);
   return true;
+}
+
+/** Below the repeated header, the first column is empty, or a sentence goes on that the page before has left open. */
+function continuesRow(table: readonly Row[], header: Row | undefined, { lines }: Row): boolean {
+  const isInFirst = (lines[0]?.box[0] ?? 0) < right(header?.lines[0]?.box ?? [0, 0, 0, 0]);
+  const goesOn = ({ text, box }: Line): boolean =>
+    /^\p{Ll}/u.test(text) &&
+    table.at(-1)?.lines.some((line) => Math.abs(line.box[0] - box[0]) < t.alignPt && /[\p{L},]$/u.test(line.text)) ===
+      true;
+  const isKeyed = table.filter((row) => (row.lines[0]?.box[0] ?? 0) < (lines[0]?.box[0] ?? 0) - t.alignPt).length > 1;
+  return isInFirst ? lines.every(goesOn) : isKeyed;
 }
 
 /** The index of the first row of the table with which a page ends, apart from a few rows with one cell. */

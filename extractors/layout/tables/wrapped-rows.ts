@@ -21,7 +21,7 @@ const tallestRow = 30;
 export function withWrappedRows(page: PageModel, rows: readonly Row[]): Row[] {
   return bandsOf(page, rows).flatMap((band) => {
     const joined = withWrappedReferences(page, band);
-    const cells = joined.length === band.length ? cellsOf(band) : null;
+    const cells = joined.length === band.length ? (cellsOf(band) ?? labelledCells(page, band)) : null;
     return cells ? joinedRow(band, cells) : joined;
   });
 }
@@ -72,6 +72,24 @@ function cellsOf(band: readonly Row[]): Line[][] | null {
     !readsByColumn(grid, columns)
     ? cells
     : null;
+}
+
+/** A box of a ruled table whose label stands in the middle of its cell, lower than the first line of its value. */
+function labelledCells(page: PageModel, band: readonly Row[]): Line[][] | null {
+  const [top, foot] = [band[0], band.at(-1)];
+  const columns =
+    band.length > 1 && band.length <= tallestRow ? columnsOfLines(band.flatMap(({ lines }) => lines)) : [];
+  const [left, beside] = columns;
+  if (!top || !foot || !left || !beside || columns.length > 2) return null;
+  const grid = gridOf(band, columns);
+  const [label = [], value = []] = columns.map((_, c) => grid.flatMap((row) => row[c] ?? []));
+  const [first, last] = [label[0], label.at(-1)];
+  if (!first || !last || label.length > 2 || label.slice(0, -1).some(({ text }) => text.endsWith(':'))) return null;
+  const isCentred = Math.abs(first.baseline + last.baseline - top.baseline - foot.baseline) < first.size;
+  const isBoxed = hasVerticalRule(page.rules, left.to, beside.from, top.baseline, foot.baseline);
+  // The words keep their boxes.
+  const raised = label.map((line) => ({ ...line, baseline: line.baseline + top.baseline - first.baseline }));
+  return isCentred && isBoxed && !top.lines.includes(first) ? [raised, value] : null;
 }
 
 function withWrappedReferences(page: PageModel, band: readonly Row[]): Row[] {

@@ -2,7 +2,7 @@
 //
 //   Bo Ek forlod mødet kl. 20.20 under behandling af punkt 4.       (arrived at 7.01pm)
 
-import { disjoint } from '#extractors/annotations/spans.ts';
+import { disjoint, itemSpan } from '#extractors/annotations/spans.ts';
 import { attendanceConfidence, attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
 import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
 import type { NameSpan } from '#extractors/languages/names/names.ts';
@@ -12,16 +12,16 @@ import type { Block } from '#extractors/layout/model.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { findPhrases, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
-import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { findTimes } from '#extractors/text/times.ts';
 import type { AttendanceChange } from '#schemas/record.ts';
 import { itemReferenceIn } from '../items/item-references.ts';
 import { candidateBlocks } from './candidate-blocks.ts';
-import { type Clause, remarkClauses, sentenceClauses } from './clauses.ts';
+import { type Clause, remarkClauses, sentenceClauses, statesInterest } from './clauses.ts';
 import { type CueMatch, cueMatcher, findCues } from './cues.ts';
 import type { Mention } from './mentions.ts';
 import { isInBracket, peopleBeside, personAtEnd } from './name-ends.ts';
-import { occasionOf } from './occasions.ts';
+import { isAboutVote, occasionOf } from './occasions.ts';
 import { fits, nameKey, nameMatchRank } from './person-match.ts';
 
 /** An attendance change not yet matched to an attendee and to items. */
@@ -58,9 +58,27 @@ export function movementsOf(segmented: Segmented, passages: readonly (Span & { r
   const later = candidateBlocks(segmented, matcherOf(segmented.lexicon)).filter((block) => !opening.has(block));
   return [...passages, ...later].flatMap((stretch) =>
     sentencesIn(segmented.layout.text, stretch, segmented.lexicon).flatMap((sentence) =>
-      movementsIn(sentence, segmented),
+      movementsIn(sentence, segmented).flatMap((each) => withGrounds(each, segmented)),
     ),
   );
+}
+
+/**
+ * A recusal needs a conflict of interest, in its item or where the minutes name the person elsewhere. Without one, the
+ * person has only missed the item. Not to take part in a vote is no change of attendance at all.
+ */
+function withGrounds(movement: Movement, segmented: Segmented): Movement[] {
+  const { change, person, span } = movement;
+  if (change !== 'recusal' && change !== 'missed') return [movement];
+  const { layout, items } = segmented;
+  const item = items.findLast(({ heading }) => heading.start <= span.start);
+  const surname = person.name.split(' ').at(-1) ?? '';
+  const isNear = (block: Block): boolean =>
+    (item && overlaps(itemSpan(item), block)) || layout.text.slice(block.start, block.end).includes(surname);
+  if (layout.blocks.some((block) => isNear(block) && statesInterest(block, segmented))) return [movement];
+  return change === 'recusal' || isAboutVote(sliceOf(segmented.folded, span), segmented.lexicon)
+    ? []
+    : [{ ...movement, change: 'absence' }];
 }
 
 /** Without the words for a return that are said of someone who is not away. */

@@ -34,6 +34,9 @@ const matchersOf = perLexicon(({ language: { attendance, presence, results } }) 
 
 export const isReturn = (folded: string, lexicon: Lexicon): boolean => hasPhrase(matchersOf(lexicon).returns, folded);
 
+export const statesInterest = (words: Span, source: SourceText): boolean =>
+  turnsIn(words, source).some(({ meaning }) => meaning === 'recusal');
+
 /** In printed order. Of overlapping phrases, the longest counts. */
 function turnsIn(words: Span, { folded, lexicon }: SourceText): Turn[] {
   const matches = findPhrases(matchersOf(lexicon).turns, `${folded.slice(words.start, words.end)} `);

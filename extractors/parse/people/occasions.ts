@@ -2,7 +2,7 @@
 //
 //   Bo Ek was excused at the April meeting.        Ann Holm was absent for the vote.
 import { spansIn } from '#extractors/annotations/spans.ts';
-import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
@@ -15,6 +15,8 @@ const matchersOf = perLexicon(({ language: { attendance, meeting, presence } }) 
   items: listMatcher(presence.singleItems),
   absences: listMatcher(presence.absences.flatMap(([, phrases]) => phrases)),
 }));
+
+export const isAboutVote = (folded: string, lexicon: Lexicon): boolean => hasPhrase(matchersOf(lexicon).votes, folded);
 
 /** What the sentence around a name is about, if not this meeting as a whole. */
 export function occasionOf(

@@ -2,7 +2,7 @@
 //
 //   The minutes were taken as read. Ann Ek/Bo Holm. Carried        (Ek – Holm) CARRIED
 import type { Lexicon } from '#extractors/languages/lexicon.ts';
-import { longestAt } from '#extractors/text/phrases/matcher.ts';
+import { hasPhrase, longestAt } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Scope } from '../context.ts';
 import { voteMatchers } from './matchers.ts';
@@ -80,4 +80,34 @@ export function pairBeforeMotion({ start, end }: Span, { segmented, context }: S
     return whole && mover && seconder && attends(mover) && attends(seconder) ? { ...whole, mover, seconder } : [];
   });
   return pairs.at(-1);
+}
+
+const slashed = new RegExp(String.raw`(?<![\p{L}/])(${name}) ?/ ?(${name})(?![\p{L}]| ?/)`, 'dgu');
+
+/**
+ * All pairs of names with a slash, wherever they stand in their sentence: "… to cut the hedge: ~Ek/Holm~; carried."
+ * Two attendees before a result show that the minutes use this notation. Then two of these three signs are enough.
+ */
+export function slashedPairs({ segmented, context }: Scope): MoverPair[] {
+  const { layout, folded, lexicon } = segmented;
+  const { verdicts, results, majorities } = voteMatchers(lexicon);
+  const personAt = (span: Span | null): string | null => span && context.personId(sliceOf(layout.text, span));
+  const pairs = [...(layout.text.includes('/') ? layout.text.matchAll(slashed) : [])].flatMap(({ indices = [] }) => {
+    const [, [from, cut] = [0, 0], [next, to] = [0, 0]] = indices;
+    const spaces = (start: number, end: number): number[] =>
+      Array.from(layout.text.slice(start, end).matchAll(/ /gu), ({ index }) => start + index);
+    // The words beside a name may have capitals too.
+    const fitting = (spans: readonly Span[]): Span | null => {
+      const names = spans.map((span) => bareName(layout.text, span, lexicon));
+      return names.find(personAt) ?? names.at(-1) ?? null;
+    };
+    const mover = fitting([from - 1, ...spaces(from, cut)].map((at) => ({ start: at + 1, end: cut })));
+    const seconder = fitting([to, ...spaces(next, to).reverse()].map((end) => ({ start: next, end })));
+    if (!mover || !seconder) return [];
+    const [rest = ''] = folded.slice(seconder.end, seconder.end + longestVerdict).split('\n');
+    const hasResult = [verdicts, results, majorities].some((each) => hasPhrase<unknown>(each, rest));
+    const known = new Set([mover, seconder].flatMap((each) => personAt(each) ?? [])).size;
+    return { start: mover.start, end: seconder.end, mover, seconder, signs: known + Number(hasResult) };
+  });
+  return pairs.some(({ signs }) => signs === 3) ? pairs.filter(({ signs }) => signs >= 2) : [];
 }

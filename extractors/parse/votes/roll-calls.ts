@@ -38,6 +38,8 @@ export function rollCallsIn(text: string, folded: string, span: Span, lexicon: L
     const [start, end] = [span.start + index, span.start + index + whole.length];
     const isBare = sign === undefined || word.length === 1;
     const next = text.slice(end, Math.min(span.end, end + 6));
+    // "Ek (for two years)" gives a term of office.
+    if (sign === '(' && /^ [\p{L}\d]/u.test(next) && lexicon.language.general.functionWords.includes(word)) return [];
     const isLast =
       sign === '(' ||
       /^(?:[\n\t;,."”]|$| (?:\p{Ll}{1,3}|&) \p{Lu})/u.test(next) ||

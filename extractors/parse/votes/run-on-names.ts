@@ -39,7 +39,8 @@ export function withSeparatedNames(ballots: readonly NamedVote[], scope: Scope):
   const hasSurnames = ballots.some(({ name }, i) => voters[i] && wordsIn(name) === 1);
   return ballots.flatMap((ballot, i) => {
     const words = wordsIn(ballot.name);
-    const mayBeSeveral = voters[i] === null ? words > (hasSurnames ? 1 : 2) : twoFullNames.test(printed(ballot.name));
+    const minWords = hasSurnames || (words === 2 && opensWithSurname(ballot.name, scope)) ? 2 : 3;
+    const mayBeSeveral = voters[i] === null ? words >= minWords : twoFullNames.test(printed(ballot.name));
     const names = mayBeSeveral && ballot.heads !== 'unknown' ? namesWithin(ballot.name, personAt, scope) : [];
     const people = [...new Set(voters.filter((person, k) => person !== null && k !== i)), ...names.map(personAt)];
     const areOthers = people.every((person, k) => person && people.indexOf(person) === k);
@@ -49,6 +50,14 @@ export function withSeparatedNames(ballots: readonly NamedVote[], scope: Scope):
     const areTwo = one ? one !== other && other !== null : !voters[i];
     return halves && areTwo ? halves.map((name) => ({ ...ballot, name })) : ballot;
   });
+}
+
+/** The minutes print the first word elsewhere as the end of an attendee's full name. */
+function opensWithSurname(entry: Span, { segmented: { layout }, context }: Scope): boolean {
+  const [word = ''] = sliceOf(layout.text, entry).split(/[\s/]/u);
+  const person = attendeeKey(context, word);
+  const names = new RegExp(String.raw`\p{Lu}[\p{L}.]{1,20} ${RegExp.escape(word)}(?!\p{L}| \p{Lu})`, 'gu');
+  return person !== null && layout.text.matchAll(names).some(([name]) => attendeeKey(context, name) === person);
 }
 
 /** A new name starts after a title, and where the words so far name an attendee but no longer do with the next. */

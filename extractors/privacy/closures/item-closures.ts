@@ -19,7 +19,14 @@ import { referencedItems } from './item-references.ts';
 import { itemSignal, withoutReopening } from './item-signals.ts';
 import { marginNotesIn } from './margin-notes.ts';
 import { mayNameTextAbove } from './private-minutes.ts';
-import { approvesClosedMinutes, isAttendanceRemark, isDenial, isEndInDoubt, resumptionIn } from './session-end.ts';
+import {
+  approvesClosedMinutes,
+  isAttendanceRemark,
+  isDenial,
+  isEndInDoubt,
+  isTimedEnd,
+  resumptionIn,
+} from './session-end.ts';
 import type { ItemText, Source } from './source.ts';
 import { taggedSignal } from './tagged-signals.ts';
 
@@ -81,14 +88,17 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     return approvesClosedMinutes(sliceOf(source.text, span)) ? null : signal;
   };
   const texts = [entry.item.title, ...body];
-  let mayBeClosed = findings.active !== null;
+  const wasClosed = findings.active !== null;
+  let mayBeClosed = wasClosed;
   /** Settles whether the title (0) or a sentence (from 1) ends a closed session. Call it in that order. */
   const withSessionEnd = (signal: Signal | null, index: number): Signal | null => {
     const text = texts[index] ?? '';
     const closes = signal !== null && !isOpening(signal);
     mayBeClosed ||= closes;
     const isDocument = findings.active?.scope === 'document' || signal?.kind === 'whole-document';
-    const at = mayBeClosed && !isDocument ? resumptionIn(text) : null;
+    // Bare times are the session's only in the item that begins it, and only if nothing follows them there.
+    const isTimed = mayBeClosed && !wasClosed && index === body.length && isTimedEnd(text, texts.slice(0, index));
+    const at = mayBeClosed && !isDocument ? (resumptionIn(text) ?? (isTimed ? 0 : null)) : null;
     if (at === null && signal?.kind !== 'reopening') return signal;
     const following = texts.slice(index + 1, index + 1 + resultSentences);
     if (isEndInDoubt(text, at ?? signal?.at ?? 0, following, language)) return withoutReopening(signal, mayBeClosed);

@@ -19,6 +19,7 @@ import {
   wholeIn,
 } from '#extractors/text/phrases/matcher.ts';
 import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
+import { findTimes } from '#extractors/text/times.ts';
 import { clockTime } from './announcements.ts';
 
 /** Characters that leave room for a date, but not for business. */
@@ -83,6 +84,17 @@ export function resumptionIn(sentence: string): number | null {
   // A motion to close may also say that the meeting is to reopen. Only a time shows that it did.
   const isPlan = closings.some(({ end }) => end <= match.start) && !clockTime.test(rest);
   return isNegated || isPlan || has('later', rest) || has('mentions', rest) ? null : match.start;
+}
+
+/** "Entered 9:02 a.m. ~Exited 9:13 a.m.~": only a word for the end stands before a time that follows an earlier one. */
+export function isTimedEnd(sentence: string, earlier: readonly string[]): boolean {
+  const folded = fold(sentence);
+  const times = findTimes(folded);
+  const [start, end] = [times.at(-2), times.at(-1)];
+  if (!end || /\p{L}{4}/u.test(folded.slice(end.end))) return false;
+  const lead = folded.slice(start?.end ?? 0, end.start).replaceAll(/^\P{L}{1,4}|[\s:–-]{1,4}$/gu, '');
+  const hasStart = start !== undefined || earlier.some((text) => findTimes(fold(text)).length > 0);
+  return hasStart && wholeIn(accessPhrases('ends'), lead) !== null;
 }
 
 /**

@@ -12,6 +12,7 @@ import { clauseGivesStatus, representativeAttends } from './clauses.ts';
 import { columnHoldsSurnames, initialBeginsName, namesakesStayApart } from './columns.ts';
 import { coupleIsTwoPeople } from './couples.ts';
 import { itemCellIsNoPerson, partyToCaseIsNoAttendee } from './item-cells.ts';
+import { jointLabelGivesNoStatus, labelEndsList } from './labels.ts';
 import { laterListIsNoRoll, remoteListMayHoldGuests, unknownListHasNoMembers } from './later-lists.ts';
 import { longListRunsOn } from './long-lists.ts';
 import { marksGiveStatus } from './marks.ts';
@@ -21,10 +22,11 @@ import {
   chairIsOnePerson,
   officerIsNamedSo,
   rowGivesOffice,
-  signatureNamesChair,
+  signatureGivesOffice,
   titleNamesViceChair,
   visitorIsGuest,
 } from './offices.ts';
+import { roleIsNoPerson, rowHasOnePerson } from './one-per-row.ts';
 import { acronymIsNoPerson, otherChairIsMember } from './other-bodies.ts';
 import {
   absenceIsNoPresence,
@@ -42,7 +44,7 @@ import { labelOutlastsSpecks } from './scanned-labels.ts';
 import { misreadOfficerIsListed, pageGoesOnAfterMeeting } from './scans.ts';
 import { surnameJoinsName, surnamesAreSeparate } from './surnames.ts';
 import { totalEqualsCount } from './totals.ts';
-import { wrappedBracketNamesChair, wrappedNameIsOne } from './wrapped.ts';
+import { wrappedBracketNamesChair, wrappedEntryIsOne, wrappedNameIsOne } from './wrapped.ts';
 
 export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   nameInOneRow,
@@ -60,6 +62,8 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   itemCellIsNoPerson,
   partyToCaseIsNoAttendee,
   employerIsNoPerson,
+  rowHasOnePerson,
+  roleIsNoPerson,
   substituteReplacesPerson,
   initialBeginsName,
   namedOnce,
@@ -67,11 +71,14 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   columnHoldsSurnames,
   surnameJoinsName,
   wrappedNameIsOne,
+  wrappedEntryIsOne,
   rollHasLastWord,
   laterListIsNoRoll,
   absentListRunsOn,
   labelOutlastsSpecks,
   absenceLabelHolds,
+  labelEndsList,
+  jointLabelGivesNoStatus,
   enclosedAbsenceIsNotOwn,
   sentenceGivesAbsence,
   clauseGivesStatus,
@@ -92,7 +99,7 @@ export const attendeeConstraints: Constraints<AttendeeAnnotation, Tagging> = {
   unknownListHasNoMembers,
   otherChairIsMember,
   acronymIsNoPerson,
-  signatureNamesChair,
+  signatureGivesOffice,
   misreadOfficerIsListed,
   pageGoesOnAfterMeeting,
   coupleIsTwoPeople,

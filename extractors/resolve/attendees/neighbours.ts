@@ -22,7 +22,7 @@ const reach = 160;
 /** The probability that a name needs if only a substitution mentions it. */
 const minReplaced = 0.2;
 /** Entries that show a list's habit. */
-const minBracketed = 4;
+const minBracketed = 3;
 
 /** "Ann Holm ⇥ Bo Ek replaces, items 4-6": a substitute for no named person replaces the member in the same row. */
 export function rowNamesReplaced(readings: readonly Attendee[], { rules }: Tagging): Attendee[] {

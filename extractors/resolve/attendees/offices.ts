@@ -6,9 +6,9 @@ import { eraOf } from '#extractors/assemble/era.ts';
 import { officeOf } from '#extractors/languages/attendance/roles.ts';
 import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
 import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
-import { attendeeFinder, nameOf } from '#extractors/parse/people/entries.ts';
+import { attendeeFinder } from '#extractors/parse/people/entries.ts';
+import { signaturesIn } from '#extractors/parse/people/signatures.ts';
 import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
-import { fold } from '#extractors/text/folding.ts';
 import { findPhrases, hasPhrase, listMatcher, openingOf, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
 import { overlaps, placedIn, type Span, sliceOf } from '#extractors/text/span.ts';
@@ -26,8 +26,6 @@ const headerLength = 300;
 const minPlainMembers = 4;
 /** Names with a title in front, which show that a list does not put its titles after the names. */
 const minTitled = 3;
-/** Characters at the end of the minutes that may hold the signatures. */
-const signatureLength = 200;
 
 const visitorTitles = perLexicon(({ language }) => listMatcher(language.presence.visitors));
 const councillors = perLexicon(({ language }) => listMatcher(language.presence.councillors));
@@ -171,23 +169,38 @@ export function chairIsOnePerson(readings: readonly Attendee[], tagging: Tagging
   });
 }
 
-/** "The Mayor, Ann Holm" or "Ann Holm, Chair" below the minutes: where no chair is listed, it is the member who signs so. */
-export function signatureNamesChair(readings: readonly Attendee[], { rules, isAdapted }: Tagging): readonly Attendee[] {
-  if (isAdapted || readings.some(({ office }) => office === 'chair')) return readings;
-  const { layout, folded, lexicon, appendedFrom: end = layout.bodyEnd } = rules.segmented;
-  const isChair = (title: string): boolean => {
-    const words = title.split(' ').filter((word) => !lexicon.language.meeting.articles.includes(word));
-    return ['chair', 'presiding'].includes(officeOf(words.join(' '), lexicon) ?? '');
-  };
-  const signed = spansIn(layout.blocks, { start: end - signatureLength, end }).flatMap((block) => {
-    const [one = '', other = '', more] = sliceOf(folded, block).split(', ');
-    return more ? [] : isChair(one) ? other : isChair(other) ? one : [];
+/**
+ * A signer's own office replaces one that was taken from the block beside it. Otherwise it counts only where the office
+ * is vacant, because the minutes may be signed by the officers of a later meeting.
+ */
+export function signatureGivesOffice(
+  readings: readonly Attendee[],
+  { rules, isAdapted }: Tagging,
+): readonly Attendee[] {
+  const signatures = isAdapted ? [] : signaturesIn(rules.segmented);
+  if (signatures.length === 0) return readings;
+  const find = attendeeFinder(readings, rules.segmented);
+  const signers = signatures.map(({ name, office }) => ({
+    person: find(name),
+    office: office === 'presiding' ? ('chair' as const) : office,
+  }));
+  const start = Math.min(...signatures.map((each) => each.start));
+  const isListedAs = (each: Attendee): boolean =>
+    rules.reading.mentions.some(
+      ({ person, roleInfo }) => person.span.end < start && roleInfo.role === each.office && find(person.name) === each,
+    );
+  const isMistaken = (each: Attendee): boolean =>
+    signers.some(({ person, office }) => person !== each && office === each.office) && !isListedAs(each);
+  return readings.map((each) => {
+    const office = signers.find(({ person }) => person === each)?.office;
+    if (!office || office === each.office) return each;
+    const isVacant =
+      each.status === 'present' &&
+      each.office === 'member' &&
+      signers.filter((other) => other.office === office).length === 1 &&
+      readings.every((other) => other.office !== office || isMistaken(other));
+    return isVacant || isMistaken(each) ? { ...each, office } : each;
   });
-  const [chair, second] = readings.filter((each) =>
-    signed.some((name) => ` ${name}`.endsWith(` ${fold(nameOf(each, rules.segmented))}`)),
-  );
-  if (second || chair?.status !== 'present' || chair.office !== 'member') return readings;
-  return readings.map((each) => (each === chair ? { ...each, office: 'chair' } : each));
 }
 
 /**

@@ -1,6 +1,6 @@
 // Finds the paragraphs in which a meeting reports its own absences, and those of the meetings that it encloses.
 import { spansIn } from '#extractors/annotations/spans.ts';
-import { labelOf } from '#extractors/languages/attendance/labels.ts';
+import { isJointLabel, labelOf } from '#extractors/languages/attendance/labels.ts';
 import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
 import { perLexicon } from '#extractors/languages/lexicon.ts';
 import { attendanceSentences, type Sentence } from '#extractors/parse/people/list-ends.ts';
@@ -61,6 +61,12 @@ export const openingIn: (tagging: Tagging) => Opening = memoised((tagging: Taggi
   ];
   const isIn = (spans: readonly Span[], block: Span): boolean => spans.some((span) => overlaps(span, block));
   const paragraphs = blocks.filter((block) => isIn(zone, block) && !isIn(enclosed, block));
-  const sentences = paragraphs.flatMap((block) => attendanceSentences(block, tagging.rules.segmented));
+  const sentences = paragraphs
+    .filter(
+      (block) =>
+        block.end - block.start > maxHeadingLength ||
+        !isJointLabel(sliceOf(folded, block).replace(/^[\d./ ]{1,12}/u, ''), lexicon),
+    )
+    .flatMap((block) => attendanceSentences(block, tagging.rules.segmented));
   return { paragraphs, sentences, apologies, enclosed };
 });

@@ -5,6 +5,8 @@ import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
 import { spansIn } from '#extractors/annotations/spans.ts';
 import { statesPresence } from '#extractors/languages/attendance/labels.ts';
 import { officeOf } from '#extractors/languages/attendance/roles.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { type Block, sameRow } from '#extractors/layout/model.ts';
 import type { Tagging } from '#extractors/tagger/decode/choice.ts';
 import { sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
@@ -39,6 +41,32 @@ export function wrappedNameIsOne(readings: readonly Attendee[], tagging: Tagging
   }
   return readings.flatMap((each) => joined.get(each) ?? each);
 }
+
+/** Among full names, a lone word belongs to the name above it in the same cell of a ruled row, or in a list with commas. */
+export function wrappedEntryIsOne(readings: readonly Attendee[], { rules, isAdapted }: Tagging): readonly Attendee[] {
+  const { layout } = rules.segmented;
+  const lengthOf = (each: Attendee): number => nameLength(sliceOf(layout.text, nameSpanOf(each)));
+  const joined = new Map<Attendee, Attendee[]>();
+  for (const [at, last] of (isAdapted ? [] : readings).entries()) {
+    const first = readings[at - 1];
+    if (!first || joined.has(first) || lengthOf(last) > 1 || last.entry?.titles.some(({ end }) => end <= last.end))
+      continue;
+    const [{ start, end: cut }, { start: next, end }] = [nameSpanOf(first), nameSpanOf(last)];
+    const others = readings.slice(Math.max(0, at - 3), at + 3).filter((each) => each !== first && each !== last);
+    if (!/^[ \n]$/u.test(layout.text.slice(cut, next)) || others.filter((each) => lengthOf(each) > 1).length < 2)
+      continue;
+    const isInCell =
+      /^[\t\n]\t$/u.test(`${layout.text[start - 1]}${layout.text[end]}`) &&
+      linesIn(layout, { start, end }).length === 2 &&
+      sameCell(spansIn(layout.blocks, { start, end }));
+    const isInList = lengthOf(first) === 1 && layout.text.endsWith(', ', start) && layout.text[cut] === '\n';
+    if (isInCell || isInList) joined.set(first, [{ ...first, start, end, entry: undefined }]).set(last, []);
+  }
+  return readings.flatMap((each) => joined.get(each) ?? each);
+}
+
+const sameCell = ([one, other = one]: readonly Block[]): boolean =>
+  one !== undefined && other !== undefined && sameRow(one, other) && one.cell?.column === other.cell?.column;
 
 /** A bracket that opens a line belongs to the name that ends the line above, unless another follows it. */
 export function wrappedBracketNamesChair(

@@ -82,7 +82,7 @@ function admittedParts(
   const near = binding.filter((region) => spans.some((span) => overlaps(region, span)));
   const isPassage = ['decision', 'vote', 'operative'].includes(role);
   const cuts = near.filter(
-    (region) => isPassage && bars(region, role) && [...foreign, 'footer', 'note'].includes(region.kind),
+    (region) => isPassage && bars(region, role) && [...foreign, 'ending', 'footer', 'note'].includes(region.kind),
   );
   const rest = spans.flatMap((span) => outside(span, united(cuts), rules.segmented.layout.text));
   // Without the verdict of others, the rest may only name the matter.

@@ -11,6 +11,7 @@ import { sliceOf } from '#extractors/text/span.ts';
 import { agendaRegions } from './agendas.ts';
 import { appendixRegions } from './appendices.ts';
 import { correctionRegions } from './corrections.ts';
+import { endingRegions } from './endings.ts';
 import { formRegions } from './forms.ts';
 import { historyRegions } from './history.ts';
 import { quotationRegions } from './quotations.ts';
@@ -31,6 +32,7 @@ const detectors: readonly ((survey: Survey) => readonly Region[])[] = [
   formRegions,
   tableRegions,
   appendixRegions,
+  endingRegions,
   footerRegions,
   noteRegions,
 ];

@@ -2,7 +2,7 @@
 
 import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
 import { hull, indexAfter, overlap, spansIn } from '#extractors/annotations/spans.ts';
-import { pairBeforeMotion } from '#extractors/parse/votes/mover-pairs.ts';
+import { pairBeforeMotion, slashedPairs } from '#extractors/parse/votes/mover-pairs.ts';
 import { untalliedMovers } from '#extractors/parse/votes/untallied.ts';
 import { bestValue } from '#extractors/tagger/decode/candidates.ts';
 import { accepted, sameVerdict, sourced } from '#extractors/tagger/decode/choice.ts';
@@ -101,11 +101,12 @@ export function resolveVotes(context: VoteContext): Resolved<VoteAnnotation> {
 function moversPrecedeVote(votes: readonly Vote[], context: VoteContext): Vote[] {
   const { headings } = context;
   const named = (['mover', 'seconder'] as const).map((part) => ({ part, spans: accepted(context, part) }));
+  const pairs = slashedPairs(scopeOf(context));
   return votes.map((vote, i) => {
     const heading = headings[indexAfter(headings, vote.start) - 1];
     const next = Math.min(votes[i + 1]?.start ?? Infinity, headings[indexAfter(headings, vote.end)]?.from ?? Infinity);
     const since = { start: Math.max(votes[i - 1]?.end ?? 0, heading?.from ?? 0), end: vote.end };
-    const { mover, seconder } = pairBeforeMotion(since, scopeOf(context)) ?? {};
+    const { mover, seconder } = pairBeforeMotion(since, scopeOf(context)) ?? spansIn(pairs, since).at(-1) ?? {};
     if (mover && seconder) return { ...vote, parts: { mover, seconder } };
     const ruled = vote.candidate?.agreement ? vote.candidate.verdict?.vote?.parts : undefined;
     const parts = named.flatMap(({ part, spans }) => {

@@ -1,9 +1,11 @@
 // Corrects the facts of the automatic sources where they contradict each other, and only one reading is possible.
+// An absence that they contradict becomes unknown.
 
 import type { Annotation, FactAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
 import { assemble } from '#extractors/assemble/assemble.ts';
 import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
 import type { Vote } from '#schemas/record.ts';
+import { doubtedAbsentees } from './absentees.ts';
 import { namesFillCount, speakerIsNoVoter } from './rolls.ts';
 import { unlistedVoters, votingAbsentees, votingVisitors } from './voters.ts';
 
@@ -42,6 +44,13 @@ const checks: Readonly<Record<string, Check>> = {
         [origin, { ...origin, status: 'partial' }] as const,
         ...doubted.map((each) => [each, { ...each, contradiction }] as const),
       ];
+    }),
+  absenceFitsRecord: (draft) =>
+    [...doubtedAbsentees(draft)].flatMap(([{ id }, message]) => {
+      const origin = draft.origins.get(id);
+      if (origin?.role !== 'attendee' || origin.amends) return [];
+      const contradiction = { code: 'ATTENDANCE_CONTRADICTION', message } as const;
+      return [[origin, { ...origin, status: 'unknown', contradiction }] as const];
     }),
   voterAttends: (draft) => unlistedVoters(draft).map((attendee) => [null, attendee]),
 };

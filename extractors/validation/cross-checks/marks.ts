@@ -21,7 +21,8 @@ export function withMarks(record: MinutesRecord): MinutesRecord {
   const codesAt = (path: string): IssueCode[] => byFact.get(path)?.map(({ code }) => code) ?? [];
   const personId = personFinder(record.attendance);
   const absent = record.attendance.filter(
-    (each, i) => isAway(each) && codesAt(`/attendance/${i}`).includes('ATTENDANCE_CONTRADICTION'),
+    (each, i) =>
+      (isAway(each) || each.status === 'unknown') && codesAt(`/attendance/${i}`).includes('ATTENDANCE_CONTRADICTION'),
   );
   const marked = (vote: Vote, path: string): Vote => {
     const isMoved = absent.some(({ id }) => [vote.mover, vote.seconder].some((name) => name && personId(name) === id));

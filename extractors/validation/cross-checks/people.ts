@@ -4,14 +4,13 @@ import { firstOffset, itemSpan } from '#extractors/annotations/spans.ts';
 import type { MinutesFacts } from '#extractors/assemble/facts.ts';
 import { issueOf } from '#extractors/assemble/issues.ts';
 import { hasVoted, isVisitor } from '#extractors/assemble/presence.ts';
-import { personFinder } from '#extractors/parse/people/person-finder.ts';
-import { presidingIn } from '#extractors/parse/people/presiding.ts';
 import { unlistedVotersIn } from '#extractors/parse/votes/unlisted-voters.ts';
 import type { Issue } from '#schemas/codes.ts';
 import { isConfirmed } from '#schemas/confirmation.ts';
 import { repeatedBallots } from '#schemas/contradictory-votes.ts';
 import type { Attendance, Item, Vote } from '#schemas/record.ts';
 import { describeUnmatched, unmatchedVoters } from '../unmatched-voters.ts';
+import { doubtedAbsentees } from './absentees.ts';
 import { isAway, mayVote, mentionsProxies, minListed, votesCast } from './voters.ts';
 
 export function peopleIssues(facts: MinutesFacts): Issue[] {
@@ -78,28 +77,13 @@ function sizeIssues({ counts, evidence }: Vote, item: Item, path: string, facts:
   return [issueOf('VOTER_NOT_PRESENT', 'warning', `${path}/counts`, message, evidence)];
 }
 
-/** People who are absent, although they preside, or move or second a motion. */
-export function absenteeIssues({ attendance, items, segmented }: MinutesFacts): Issue[] {
-  const absent = attendance.filter((each) => isAway(each) && !isConfirmed(each, ['status']));
-  if (absent.length === 0) return [];
-  const personId = personFinder(attendance);
-  const acts = [
-    ...presidingIn(segmented).map((name) => ({ name, act: 'presides' })),
-    ...items.flatMap(({ votes }) =>
-      votes.flatMap(({ mover, seconder }) => [
-        { name: mover, act: 'moves a motion' },
-        { name: seconder, act: 'seconds a motion' },
-      ]),
-    ),
-  ];
-  return absent.flatMap((person) => {
-    const found = acts.find(({ name }) => name !== null && personId(name) === person.id);
-    if (!found) return [];
-    const [path, message] = [
-      `/attendance/${attendance.indexOf(person)}`,
-      `${person.name} ${found.act}, but is listed as ${person.status}.`,
-    ];
-    return issueOf('ATTENDANCE_CONTRADICTION', 'warning', path, message, person.evidence);
+/** The absences that are still contradicted after a person has corrected another fact. */
+export function absenteeIssues(facts: MinutesFacts): Issue[] {
+  return [...doubtedAbsentees(facts)].flatMap(([person, message]) => {
+    const path = `/attendance/${facts.attendance.indexOf(person)}`;
+    return isConfirmed(person, ['status'])
+      ? []
+      : issueOf('ATTENDANCE_CONTRADICTION', 'warning', path, message, person.evidence);
   });
 }
 

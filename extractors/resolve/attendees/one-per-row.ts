@@ -1,0 +1,106 @@
+// Drops the names that stand where the rows of a list have an address, a firm or a role.
+//
+//   Ann Holm, Mill Lane 4; Bo Ek, ~Old School~; Ida Lund, Church Street 12
+import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { companyWords } from '#extractors/text/international.ts';
+import { hasPhrase, listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { runsOf } from '#extractors/text/runs.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Reading } from '../constraints.ts';
+import { nameLength, nameSpanOf } from './names.ts';
+import { openingIn } from './opening.ts';
+
+type Attendee = Reading<AttendeeAnnotation>;
+
+/** Rows that show a pattern. */
+const minRows = 3;
+/** The share of a column's cells that must be addresses or firms, for its other cells to be the same. */
+const minPlaceShare = 1 / 3;
+
+const streets = perLexicon(({ language }) => listMatcher(language.privacy.streets));
+const houseNumber = /^\d{1,4}[a-zA-Z]? \p{Lu}|^\p{Lu}[\p{L} .'’-]{2,40} \d{1,4} ?[a-zA-Z]?\.?$/u;
+
+interface Row {
+  readonly cells: readonly Span[];
+  /** The line has the cells of a table, or else commas. */
+  readonly isTabbed: boolean;
+}
+
+const piecesOf = (text: string, { start, end }: Span, piece: RegExp): Span[] =>
+  Array.from(text.slice(start, end).matchAll(piece), ({ index, 0: { length } }) => ({
+    start: start + index,
+    end: start + index + length,
+  }));
+
+/** Without their labels. A line with commas alone may be a run of pairs. */
+function rowsIn(text: string, zone: Span): Row[] {
+  return piecesOf(text, zone, /[^\s;:](?:\([^()\n]{0,80}\)|[^\n;:])*(?![^\n;]{0,40}:)/gu).flatMap((row) => {
+    const isTabbed = text.slice(row.start, row.end).includes('\t');
+    const cells = piecesOf(text, row, isTabbed ? /[^\t]+/gu : /[^\s,](?:\([^()]{0,80}\)|[^,])*/gu);
+    if (isTabbed || cells.length < 2 * minRows) return { cells: text[row.end - 1] === ',' ? [] : cells, isTabbed };
+    return runsOf(cells, (_, __, run) => run.length < 2).map((pair) => ({ cells: pair, isTabbed: true }));
+  });
+}
+
+/** Two columns of names are common, so one must show what it holds. Rows of a name, a comma and more need not. */
+export function rowHasOnePerson(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { layout, folded, lexicon } = tagging.rules.segmented;
+  if (tagging.isAdapted) return readings;
+  const nameIn = (cell: Span | undefined): Attendee | undefined =>
+    cell &&
+    spansIn(readings, cell).find((each) => nameSpanOf(each).start >= cell.start && overlaps(nameSpanOf(each), cell));
+  const isPlace = (cell: Span): boolean =>
+    houseNumber.test(sliceOf(layout.text, cell)) ||
+    isFirm(sliceOf(layout.text, cell)) ||
+    (!nameIn(cell) && hasPhrase(streets(lexicon), sliceOf(folded, cell)));
+  const isBare = (each: Attendee, cell: Span): boolean =>
+    nameSpanOf(each).start === cell.start && !/[(]/u.test(sliceOf(layout.text, cell)) && !each.entry?.titles.length;
+  const rows = rowsIn(layout.text, hull(openingIn(tagging).paragraphs));
+  const runs = runsOf(rows, (a, b) => a.cells.length === b.cells.length && a.isTabbed === b.isTabbed);
+  const others = runs.flatMap((run) => {
+    const columns = (run[0]?.cells ?? []).map((_, c) => run.flatMap(({ cells }) => cells[c] ?? []));
+    const people = columns.find((cells) => cells.every((cell) => nameIn(cell) && !isPlace(cell)));
+    if (run.length < minRows || !people || people.some((cell) => nameLength(sliceOf(layout.text, cell)) < 2)) return [];
+    const isPairs = !run[0]?.isTabbed && columns.length === 2 && people === columns[0];
+    return columns
+      .filter((cells) => cells !== people && (isPairs || cells.filter(isPlace).length >= minPlaceShare * run.length))
+      .flat()
+      .flatMap((cell) => spansIn(readings, cell).filter((each) => isBare(each, cell)));
+  });
+  return others.length > 0 ? readings.filter((each) => !others.includes(each)) : readings;
+}
+
+/** "Holm Estates Ltd" */
+const isFirm = (printed: string): boolean => {
+  const [, last = ''] = / (\p{Lu}[\p{L}/.]{1,8})\)?\.?$/u.exec(printed) ?? [];
+  return companyWords.has(last.toLowerCase().replaceAll('.', ''));
+};
+
+/** "~Elected~ as chair" and "~Holm Estates~ Ltd" are no people. Among members without one, a firm's envoy is no member. */
+export function roleIsNoPerson(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
+  const { layout, folded, lexicon } = tagging.rules.segmented;
+  if (tagging.isAdapted) return readings;
+  const after = (each: Attendee, words: RegExp): string =>
+    words.exec(layout.text.slice(nameSpanOf(each).end, nameSpanOf(each).end + 80))?.[0] ?? '';
+  const people = readings.filter(
+    (each) =>
+      !wholeIn(detailWords(lexicon).electing, sliceOf(folded, nameSpanOf(each))) &&
+      !/^ & Partner/u.test(after(each, /^.{0,12}/u)) &&
+      !isFirm(after(each, /^(?: & \p{Lu}\p{L}{1,20})? \p{Lu}[\p{L}/.]{2,8}(?![\p{L}/])/u)),
+  );
+  // After a comma within a list, the firm is an entry of its own.
+  const envoys = people.filter(
+    (each) =>
+      isFirm(after(each, /^(?:(?: \(|\t| [-–] )[^,;()\t\n]{4,60}|, [^,;()\t\n]{4,60}(?=[;\n]))/u)) &&
+      (layout.text[nameSpanOf(each).end] !== ',' || !layout.text.endsWith(', ', each.start)),
+  );
+  return people.map((each) =>
+    envoys.includes(each) && each.office === 'member' && 2 * envoys.length < people.length
+      ? { ...each, office: 'unknown' }
+      : each,
+  );
+}
