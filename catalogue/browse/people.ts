@@ -54,16 +54,13 @@ const personRow = listedPerson.extend({
   meetingCount: z.int().describe('meetings that list the person or record their vote; 0 if attendance is unknown'),
   attendancePercent: z.number().nullable().describe('of all meetings that list the member; null for other people'),
   unknownMeetings: z.int().describe('further meetings of the term, which do not say whether the member came'),
-  votes: z
-    .object({
-      moved: z.int(),
-      opposed: z.int(),
-      abstained: z.int(),
-      unknownMovers: z
-        .int()
-        .describe('motions at meetings of the person whose mover is unknown, so `moved` may be too low'),
-    })
-    .optional(),
+  votes: z.object({ moved: z.int(), opposed: z.int(), abstained: z.int() }).optional(),
+  unknownMovers: z
+    .int()
+    .optional()
+    .describe(
+      'with `votes`: the votes at meetings of the member whose mover is unknown, so that `moved` may be too low',
+    ),
   bodies: z.array(seat).describe('those that the row covers: first where the person is a member, then by meetings'),
 });
 
@@ -147,10 +144,8 @@ export function listPeople(db: DatabaseSync, query: z.infer<typeof peopleQuery>)
         unknownMeetings: seats.reduce((sum, { id }) => sum + Number(unknown.get(id)?.count), 0),
         bodies: seats,
         ...(query.votes && {
-          votes: {
-            ...Object.fromEntries(votingRoles.map((role) => [role, decisionsOf(seats, role)])),
-            unknownMovers: unmovedOf(seats)?.count,
-          },
+          votes: Object.fromEntries(votingRoles.map((role) => [role, decisionsOf(seats, role)])),
+          unknownMovers: unmovedOf(seats)?.count,
         }),
       };
     }),

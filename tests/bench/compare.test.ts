@@ -34,6 +34,12 @@ it('counts each difference in its own column', () => {
   ]);
 });
 
+it('counts a changed office', () => {
+  const electing = (office: string) =>
+    reading([item(1, { ...repair, elected: [{ name: 'Bo Ek', office, evidence: [] }] })]);
+  expect(changed(compareReadings('a', electing('chair'), electing('deputy')))).toEqual(['elected 1 1 1']);
+});
+
 it('follows a decision into a new item', () => {
   const after = reading([item(1), item(2, { ...repair, outcome: 'unknown' })]);
   expect(changed(compareReadings('a', reading([item(1, repair)]), after))).toEqual(['items 1 2 1', 'outcomes 1 0 1']);

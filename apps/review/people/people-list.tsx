@@ -95,6 +95,7 @@ export function PeopleList(): ReactNode {
                     office,
                     attendancePercent,
                     votes,
+                    unknownMovers = 0,
                   }) => (
                     <tr key={id}>
                       <td>
@@ -137,8 +138,8 @@ export function PeopleList(): ReactNode {
                           ) : (
                             <span className="muted">–</span>
                           )}{' '}
-                          {role === 'moved' && votes && votes.unknownMovers > 0 && (
-                            <Badge tone="warning">{t.unknownMovers(votes.unknownMovers)}</Badge>
+                          {role === 'moved' && unknownMovers > 0 && (
+                            <Badge tone="warning">{t.unknownMovers(unknownMovers)}</Badge>
                           )}
                         </td>
                       ))}
