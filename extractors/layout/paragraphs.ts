@@ -231,11 +231,19 @@ function isNextFile(first: Line, above: Line, line: Line): boolean {
 /** Letters at the end of a line of a contents list: leaders, blanks and the number of a page. */
 const pageNumberEnd = 12;
 
+/** `…, Bo Ek, Ida Marie` above `Lund, Per Dam`: among full names, a lone word ends the name above it. */
+function wrapsName({ text }: Line, next: Line): boolean {
+  const isList = /(?:, \p{Lu}[\p{L}-]{1,30} \p{Lu}[\p{L}-]{1,30}){2}$/u.test(text.slice(-130));
+  return isList && /^\p{Lu}\p{Ll}{1,30}, \p{Lu}\p{Ll}{1,30} \p{Lu}/u.test(next.text);
+}
+
 /** A line that breaks off early and yet goes on: it ends in a comma, or the next one begins in lower case. */
 function runsOn(line: Line, next: Line, rightEdge: number): boolean {
   if (!isMostlyFull(line, rightEdge)) return false;
   return (
-    line.text.endsWith(',') || (/^\p{Ll}{2}/u.test(next.text) && !endsSentence(line.text) && !opensEntry(next.text))
+    line.text.endsWith(',') ||
+    wrapsName(line, next) ||
+    (/^\p{Ll}{2}/u.test(next.text) && !endsSentence(line.text) && !opensEntry(next.text))
   );
 }
 

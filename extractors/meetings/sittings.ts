@@ -84,8 +84,11 @@ function hourOf(text: RowText, header: Header): string | null {
  */
 function isClosedPart(text: RowText, header: Header, current: Header): boolean {
   if (followsMark(text, header, current)) return true;
-  if (!saysClosed(text, header.rows))
-    return !hasOtherTitle(text, header, current) && isStillClosed(text, header, current);
+  // The sentence that ends a short meeting may be among these rows, and have the word "closed".
+  const rows = header.rows.filter(
+    (row) => !(isProse(row) && isClosing(row, text.lexicon) && timeIn([row], text.lexicon)),
+  );
+  if (!saysClosed(text, rows)) return !hasOtherTitle(text, header, current) && isStillClosed(text, header, current);
   const attendance = header.rows.findIndex((row) => isAttendance(row, text.lexicon));
   if (!header.opensPage || attendance < 0 || saysClosed(text, header.rows.slice(0, attendance + 1))) return true;
   if ([current, header].some((each) => isMarkedClosed(text, each))) return true;

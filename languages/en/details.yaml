@@ -138,7 +138,7 @@ othersAfter: [
   (moved|proposed|seconded|second|nominated|supported|support|made|offered|motion|motioned|vacated|held|nomination|introduced|recommended|appointed|led) (by|from),
   '(moved|mover|proposed|proposer|prop|prop.|seconded|seconder|second|sec.|2nd|motion) [:|-]',
   '(proposed|nominated) (for|as) [*] * by', '(approved|agreed|accepted|carried) [unanimously] by the',
-  (replace|replacing|replaces|succeed|succeeding|succeeds), in place of,
+  (replace|replacing|replaces|succeed|succeeding|succeeds), in place of, in succession to,
   (resignation|retirement|absence|death|motion|nomination|proposal) of, from, representing,
   '(ayes|yeas|noes|nays|abstain*|absent|against|opposed) [:]', term of]
 othersBefore: [

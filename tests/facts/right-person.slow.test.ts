@@ -119,6 +119,14 @@ testFacts([
       `${four}, Ib Krog, Lis Berg`,
     ],
     ['Til stede: Karen Holm, Jens Bruun, Mette\nSkov, Ole Friis', four],
+    [
+      'Til stede:\n• Karen Holm, Nelsons Gård 4 (formand)\n• Jens Bruun, Rosen Hus\n• Mette Skov-\nBerg, Georgs Have 2\n• Ole Friis, Alberts Hus',
+      four.replace('Skov', 'Skov-Berg'),
+    ],
+    [
+      'Til stede:\nKaren Holm|@200 Frie Borgere\nJens Bruun|@200 Grøn Liste\nMette Skov|@200 Frie Borgere\nOle Friis|@200 Unge Stemmer',
+      four,
+    ],
   ]),
   ...rows('an office is in its own block', reader('da', 'roll', officers), [
     [

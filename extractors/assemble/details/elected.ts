@@ -125,7 +125,10 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
     const isLifted = exclusions.slice(-1).some((cue) => isElectedAfter(cue, sentence, place));
     const isExcluded =
       exclusions.length > 0 && !isLifted && !exclusions.some((cue) => year && sliceOf(folded, cue).endsWith(year));
-    const found = isExcluded || hasCue(defeated, folded, sentence) ? [] : candidatesAt(sentence, place);
+    const found =
+      isExcluded || hasCue(defeated, folded, sentence) || isOfEarlierYear(sentence, place)
+        ? []
+        : candidatesAt(sentence, place);
     const withOffice = found.map((each) => ({ ...each, office: each.office === undefined ? opening : each.office }));
     if (electsOffice(sentence) || (isOpen && isEntry(sentence, found, place))) stated.push(...withOffice);
     else if (isElection && hasCue(nominating, folded, sentence)) nominated.push(...withOffice);
@@ -150,6 +153,15 @@ function withoutSitting(all: readonly Candidate[], place: Place): readonly Candi
     const bracket = list && bracketsIn(list, folded).find(({ start }) => start === name.end + 1);
     return !list || (bracket && hasCue(detailWords(lexicon).electing, folded, bracket));
   });
+}
+
+/** "Bo Ek ⇥ elected 2019", or such a year in a row of a table that has no word for electing: he already sits. */
+function isOfEarlierYear(row: Span, { segmented: { folded, layout, lexicon }, context }: Place): boolean {
+  const [cue, more] = cuesIn(detailWords(lexicon).electing, folded, row);
+  const isRow = layout.text.slice(row.start, row.end).includes('\t');
+  const dated = cue ? /^ (?:\p{L}{1,2} )?((?:19|20)\d\d)\b/u : /\t(?:\p{L}{3,9} )?((?:19|20)\d\d)(?:\t|$)/u;
+  const [, year] = (!more && (cue || isRow) && dated.exec(layout.text.slice(cue?.end ?? row.start, row.end))) || [];
+  return Number(year) < Number(context.meetingDate?.slice(0, 4));
 }
 
 /** "Bo Ek was retiring ~and was re-elected~": the last word on the same person counts. */

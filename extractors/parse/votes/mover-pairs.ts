@@ -97,12 +97,23 @@ export function slashedPairs({ segmented, context }: Scope): MoverPair[] {
     const spaces = (start: number, end: number): number[] =>
       Array.from(layout.text.slice(start, end).matchAll(/ /gu), ({ index }) => start + index);
     // The words beside a name may have capitals too.
-    const fitting = (spans: readonly Span[]): Span | null => {
+    const fitting = (spans: readonly Span[], outer: 0 | -1): Span | null => {
       const names = spans.map((span) => bareName(layout.text, span, lexicon));
-      return names.find(personAt) ?? names.at(-1) ?? null;
+      const isOwn = (word = ''): boolean => word.endsWith('.') || context.personId(word) !== null;
+      return (
+        names.find((each) => each && personAt(each) && isOwn(sliceOf(layout.text, each).split(' ').at(outer))) ??
+        names.at(-1) ??
+        null
+      );
     };
-    const mover = fitting([from - 1, ...spaces(from, cut)].map((at) => ({ start: at + 1, end: cut })));
-    const seconder = fitting([to, ...spaces(next, to).reverse()].map((end) => ({ start: next, end })));
+    const mover = fitting(
+      [from - 1, ...spaces(from, cut)].map((at) => ({ start: at + 1, end: cut })),
+      0,
+    );
+    const seconder = fitting(
+      [to, ...spaces(next, to).reverse()].map((end) => ({ start: next, end })),
+      -1,
+    );
     if (!mover || !seconder) return [];
     const [rest = ''] = folded.slice(seconder.end, seconder.end + longestVerdict).split('\n');
     const hasResult = [verdicts, results, majorities].some((each) => hasPhrase<unknown>(each, rest));

@@ -85,8 +85,11 @@ export function labelEndsList(readings: readonly Attendee[], tagging: Tagging): 
     // "Bo Ek: on holiday" is an entry.
     if (isGroup || saysAway(label, segmented) || (own.length > 0 && !isHeading)) continue;
     for (const each of own) changed.set(each, []);
-    for (const each of names.filter((name) => isAway(name.status) && !isSaidAway(name, list, readings, segmented)))
-      changed.set(each, [{ ...each, status: 'unknown', office: each.office === 'member' ? 'unknown' : each.office }]);
+    for (const each of names.filter((name) => !isSaidAway(name, list, readings, segmented))) {
+      const status = isAway(each.status) ? 'unknown' : each.status;
+      const office = each.office === 'member' && !label.status && !each.entry ? 'unknown' : each.office;
+      if (status !== each.status || office !== each.office) changed.set(each, [{ ...each, status, office }]);
+    }
   }
   return readings.flatMap((each) => changed.get(each) ?? each);
 }

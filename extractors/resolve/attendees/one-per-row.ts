@@ -22,7 +22,7 @@ const minRows = 3;
 const minPlaceShare = 1 / 3;
 
 const streets = perLexicon(({ language }) => listMatcher(language.privacy.streets));
-const houseNumber = /^\d{1,4}[a-zA-Z]? \p{Lu}|^\p{Lu}[\p{L} .'’-]{2,40} \d{1,4} ?[a-zA-Z]?\.?$/u;
+const houseNumber = /^\d{1,4}[a-zA-Z]?,? (?:\p{Ll}{3,12} )?\p{Lu}|^\p{Lu}[\p{L} .'’-]{2,40} \d{1,4} ?[a-zA-Z]?\.?$/u;
 
 interface Row {
   readonly cells: readonly Span[];
@@ -38,7 +38,7 @@ const piecesOf = (text: string, { start, end }: Span, piece: RegExp): Span[] =>
 
 /** Without their labels. A line with commas alone may be a run of pairs. */
 function rowsIn(text: string, zone: Span): Row[] {
-  return piecesOf(text, zone, /[^\s;:](?:\([^()\n]{0,80}\)|[^\n;:])*(?![^\n;]{0,40}:)/gu).flatMap((row) => {
+  return piecesOf(text, zone, /[^\s;:•●▪–-](?:\([^()\n]{0,80}\)|[^\n;:])*(?![^\n;]{0,40}:)/gu).flatMap((row) => {
     const isTabbed = text.slice(row.start, row.end).includes('\t');
     const cells = piecesOf(text, row, isTabbed ? /[^\t]+/gu : /[^\s,](?:\([^()]{0,80}\)|[^,])*/gu);
     if (isTabbed || cells.length < 2 * minRows) return { cells: text[row.end - 1] === ',' ? [] : cells, isTabbed };
@@ -46,32 +46,59 @@ function rowsIn(text: string, zone: Span): Row[] {
   });
 }
 
-/** Two columns of names are common, so one must show what it holds. Rows of a name, a comma and more need not. */
+/**
+ * Two columns of names are common, so one must show what it holds, by addresses, firms or a value that recurs. Rows of a
+ * name, a comma and more need not. An office that was read with such a cell goes to the person of its row.
+ */
 export function rowHasOnePerson(readings: readonly Attendee[], tagging: Tagging): readonly Attendee[] {
   const { layout, folded, lexicon } = tagging.rules.segmented;
   if (tagging.isAdapted) return readings;
-  const nameIn = (cell: Span | undefined): Attendee | undefined =>
-    cell &&
-    spansIn(readings, cell).find((each) => nameSpanOf(each).start >= cell.start && overlaps(nameSpanOf(each), cell));
+  const namesIn = (cell: Span | undefined): Attendee[] =>
+    cell
+      ? spansIn(readings, cell).filter(
+          (each) => nameSpanOf(each).start >= cell.start && overlaps(nameSpanOf(each), cell),
+        )
+      : [];
+  const wordsOf = (cell: Span): string => sliceOf(layout.text, cell).replace(/ ?\([^()]{0,80}\)/gu, '');
   const isPlace = (cell: Span): boolean =>
-    houseNumber.test(sliceOf(layout.text, cell)) ||
-    isFirm(sliceOf(layout.text, cell)) ||
-    (!nameIn(cell) && hasPhrase(streets(lexicon), sliceOf(folded, cell)));
-  const isBare = (each: Attendee, cell: Span): boolean =>
-    nameSpanOf(each).start === cell.start && !/[(]/u.test(sliceOf(layout.text, cell)) && !each.entry?.titles.length;
-  const rows = rowsIn(layout.text, hull(openingIn(tagging).paragraphs));
-  const runs = runsOf(rows, (a, b) => a.cells.length === b.cells.length && a.isTabbed === b.isTabbed);
-  const others = runs.flatMap((run) => {
-    const columns = (run[0]?.cells ?? []).map((_, c) => run.flatMap(({ cells }) => cells[c] ?? []));
-    const people = columns.find((cells) => cells.every((cell) => nameIn(cell) && !isPlace(cell)));
-    if (run.length < minRows || !people || people.some((cell) => nameLength(sliceOf(layout.text, cell)) < 2)) return [];
-    const isPairs = !run[0]?.isTabbed && columns.length === 2 && people === columns[0];
-    return columns
-      .filter((cells) => cells !== people && (isPairs || cells.filter(isPlace).length >= minPlaceShare * run.length))
-      .flat()
-      .flatMap((cell) => spansIn(readings, cell).filter((each) => isBare(each, cell)));
-  });
-  return others.length > 0 ? readings.filter((each) => !others.includes(each)) : readings;
+    houseNumber.test(wordsOf(cell)) ||
+    isFirm(wordsOf(cell)) ||
+    (namesIn(cell).length === 0 && hasPhrase(streets(lexicon), sliceOf(folded, cell)));
+  // The rest of a name that wraps is a row with one cell, and does not end the list.
+  const rows = rowsIn(layout.text, hull(openingIn(tagging).paragraphs)).filter(({ cells }) => cells.length > 1);
+  const follows = (a: Row, b: Row): boolean =>
+    a.isTabbed === b.isTabbed && /^[^:]{0,50}$/u.test(layout.text.slice(a.cells.at(-1)?.end, b.cells[0]?.start));
+  const changed = new Map<Attendee, Attendee[]>();
+  for (const run of runsOf(rows, follows).filter(({ length }) => length >= minRows)) {
+    const columns = [0, 1, 2].map((c) => run.flatMap(({ cells }) => cells[c] ?? []));
+    const people = columns.findIndex(
+      (cells) =>
+        !cells.some(isPlace) &&
+        cells.filter((cell) => namesIn(cell).length > 0 && nameLength(wordsOf(cell)) > 1).length >=
+          Math.max(minRows, run.length - 1),
+    );
+    const isPairs = people === 0 && run.every(({ cells, isTabbed }) => !isTabbed && cells.length === 2);
+    for (const [c, cells] of (people < 0 ? [] : columns).entries()) {
+      const named = cells.filter((cell) => namesIn(cell).length > 0).map(wordsOf);
+      const isShown =
+        cells.filter(isPlace).length >= minPlaceShare * run.length ||
+        (c > people &&
+          new Set(named).size < named.length &&
+          run.some((row) => row.isTabbed) &&
+          named.every((name) => layout.text.split(name).length - 1 === named.filter((other) => other === name).length));
+      if (c === people || !(isShown || isPairs)) continue;
+      for (const { cells: own } of run)
+        for (const each of namesIn(own[c])) {
+          const isTitled = each.entry?.titles.some(({ end }) => end <= nameSpanOf(each).start);
+          if (isTitled || each.status === 'substituted' || each.substituteFor) continue;
+          const [person] = namesIn(own[people]);
+          changed.set(each, []);
+          if (person?.office === 'member' && each.entry?.remarks.concat(each.entry.titles).length)
+            changed.set(person, [{ ...person, office: each.office }]);
+        }
+    }
+  }
+  return readings.flatMap((each) => changed.get(each) ?? each);
 }
 
 /** "Holm Estates Ltd" */
@@ -90,7 +117,7 @@ export function roleIsNoPerson(readings: readonly Attendee[], tagging: Tagging):
     (each) =>
       !wholeIn(detailWords(lexicon).electing, sliceOf(folded, nameSpanOf(each))) &&
       !/^ & Partner/u.test(after(each, /^.{0,12}/u)) &&
-      !isFirm(after(each, /^(?: & \p{Lu}\p{L}{1,20})? \p{Lu}[\p{L}/.]{2,8}(?![\p{L}/])/u)),
+      !isFirm(after(each, /^(?: (?:&|\p{Lu}[\p{L}/.]{1,20})){1,4}(?=[,;)\t\n])/u)),
   );
   // After a comma within a list, the firm is an entry of its own.
   const envoys = people.filter(

@@ -2,12 +2,14 @@
 //
 //   Ann Holm and ~Bo⏎Ek~ were absent.        Ann Holm and ~Bo Ek~⏎(in the Chair); Ida Lund
 import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
-import { spansIn } from '#extractors/annotations/spans.ts';
+import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { statesPresence } from '#extractors/languages/attendance/labels.ts';
 import { officeOf } from '#extractors/languages/attendance/roles.ts';
 import { linesIn } from '#extractors/layout/evidence.ts';
 import { type Block, sameRow } from '#extractors/layout/model.ts';
+import { entryOf } from '#extractors/parse/people/entries.ts';
 import type { Tagging } from '#extractors/tagger/decode/choice.ts';
+import { nameParticles } from '#extractors/text/international.ts';
 import { sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { isProse, rejoined } from './coordinations.ts';
@@ -42,25 +44,40 @@ export function wrappedNameIsOne(readings: readonly Attendee[], tagging: Tagging
   return readings.flatMap((each) => joined.get(each) ?? each);
 }
 
-/** Among full names, a lone word belongs to the name above it in the same cell of a ruled row, or in a list with commas. */
+/**
+ * A name goes on in the next line after a hyphen or a particle. Among full names, a lone word does so too, in the same
+ * cell of a ruled row or in a list with commas.
+ */
 export function wrappedEntryIsOne(readings: readonly Attendee[], { rules, isAdapted }: Tagging): readonly Attendee[] {
-  const { layout } = rules.segmented;
+  const { segmented } = rules;
+  const { layout } = segmented;
   const lengthOf = (each: Attendee): number => nameLength(sliceOf(layout.text, nameSpanOf(each)));
   const joined = new Map<Attendee, Attendee[]>();
   for (const [at, last] of (isAdapted ? [] : readings).entries()) {
     const first = readings[at - 1];
-    if (!first || joined.has(first) || lengthOf(last) > 1 || last.entry?.titles.some(({ end }) => end <= last.end))
-      continue;
+    if (!first || joined.has(first) || lengthOf(last) > 1 || last.start < nameSpanOf(last).start) continue;
     const [{ start, end: cut }, { start: next, end }] = [nameSpanOf(first), nameSpanOf(last)];
-    const others = readings.slice(Math.max(0, at - 3), at + 3).filter((each) => each !== first && each !== last);
-    if (!/^[ \n]$/u.test(layout.text.slice(cut, next)) || others.filter((each) => lengthOf(each) > 1).length < 2)
-      continue;
+    const gap = layout.text.slice(cut, next);
+    if (!/^-?(?: \p{Ll}{2,3}){0,2}[ \n]$/u.test(gap) || linesIn(layout, { start, end }).length !== 2) continue;
+    const printed = sliceOf(layout.text, { start, end });
+    const links = gap.match(/\p{Ll}+/gu) ?? [];
+    const isCut = layout.text[next - 2] === '-' || (links.length > 0 && links.every((word) => nameParticles.has(word)));
+    const isAmongFull =
+      links.length === 0 &&
+      readings.slice(Math.max(0, at - 3), at + 3).filter((each) => each !== first && lengthOf(each) > 1).length > 1;
     const isInCell =
       /^[\t\n]\t$/u.test(`${layout.text[start - 1]}${layout.text[end]}`) &&
-      linesIn(layout, { start, end }).length === 2 &&
       sameCell(spansIn(layout.blocks, { start, end }));
-    const isInList = lengthOf(first) === 1 && layout.text.endsWith(', ', start) && layout.text[cut] === '\n';
-    if (isInCell || isInList) joined.set(first, [{ ...first, start, end, entry: undefined }]).set(last, []);
+    const isInList = lengthOf(first) === 1 && layout.text.endsWith(', ', start) && gap === '\n';
+    if (!isCut && !(isAmongFull && (isInCell || isInList))) continue;
+    const span = hull([first, last]);
+    const entry = {
+      ...entryOf(first, [last], segmented),
+      name: printed.replace('- ', '-'),
+      nameSpan: { start, end },
+      span,
+    };
+    joined.set(first, [{ ...first, ...span, entry }]).set(last, []);
   }
   return readings.flatMap((each) => joined.get(each) ?? each);
 }

@@ -7,6 +7,9 @@ import { segmentThresholds } from '#extractors/outline/thresholds.ts';
 import { sliceOf } from '#extractors/text/span.ts';
 import { type Heading, type Outline, textBelow } from './outline.ts';
 
+/** Characters of an entry in a table of contents, and the letters by which its title is found there. */
+const [entryLength, titleLetters] = [250, 20];
+
 interface Named {
   readonly heading: Heading;
   readonly number: string | null;
@@ -76,7 +79,18 @@ export function agendaIsNoItem(headings: readonly Heading[], outline: Outline): 
     const isInFront = heading.level === 1 || firstItem < 0 || i < firstItem;
     return Boolean(recurs[i] && (isAnnounced || (isInRun && isInFront)));
   };
-  return all.filter((own, i) => !isEntry(own, i)).map(({ heading }) => heading);
+  // The other lines of a table of contents may not be headings, but they still name the neighbours of its entry.
+  const isInContents = (own: Named, i: number): boolean => {
+    const k =
+      own.number && i < all.findIndex(({ number }) => number === '1')
+        ? all.findIndex((other, at) => at > i && other.number && isSame(own, other))
+        : -1;
+    const above = textKey(outline.layout.text.slice(Math.max(0, own.heading.from - entryLength), own.heading.from));
+    const names = (text: string, other: Named | undefined): boolean =>
+      other !== undefined && text.includes(other.title.slice(0, titleLetters));
+    return k > 0 && (names(above, all[k - 1]) || names(textKey(own.text.slice(0, entryLength)), all[k + 1]));
+  };
+  return all.filter((own, i) => !isEntry(own, i) && !isInContents(own, i)).map(({ heading }) => heading);
 }
 
 /** "END OF CONSENT CALENDAR": two short words and the title of the part above, with no number and no text. */

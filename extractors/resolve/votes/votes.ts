@@ -106,9 +106,10 @@ function moversPrecedeVote(votes: readonly Vote[], context: VoteContext): Vote[]
     const heading = headings[indexAfter(headings, vote.start) - 1];
     const next = Math.min(votes[i + 1]?.start ?? Infinity, headings[indexAfter(headings, vote.end)]?.from ?? Infinity);
     const since = { start: Math.max(votes[i - 1]?.end ?? 0, heading?.from ?? 0), end: vote.end };
-    const { mover, seconder } = pairBeforeMotion(since, scopeOf(context)) ?? spansIn(pairs, since).at(-1) ?? {};
-    if (mover && seconder) return { ...vote, parts: { mover, seconder } };
     const ruled = vote.candidate?.agreement ? vote.candidate.verdict?.vote?.parts : undefined;
+    const slashed = ruled?.mover && ruled.seconder ? undefined : spansIn(pairs, since).at(-1);
+    const { mover, seconder } = pairBeforeMotion(since, scopeOf(context)) ?? slashed ?? {};
+    if (mover && seconder) return { ...vote, parts: { mover, seconder } };
     const parts = named.flatMap(({ part, spans }) => {
       const span = spansIn(spans, since).at(-1);
       if (span && ruled?.mover && overlap(span, ruled.mover) > 0) return [];
