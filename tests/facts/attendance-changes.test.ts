@@ -55,13 +55,17 @@ testFacts([
       ],
       'Bo Ek arrival 2 18:40; Carla Dam departure 2 21:33',
     ],
-    ['Til stede: Anna Holm, Bo Ek\nBo Ek deltog ikke i punkt 1-2.', 'Bo Ek recusal 1; Bo Ek recusal 2'],
+    [
+      'Til stede: Anna Holm, Bo Ek\nBo Ek deltog ikke i punkt 1-2, da han var inhabil.',
+      'Bo Ek recusal 1; Bo Ek recusal 2',
+    ],
   ]),
   ...rows('en', reader('en', asAttendance, changes), [
     ['Present: Holm, Ek (arrived at 7.45pm) and Dam', 'Ek arrival 19:45'],
   ]),
   ...rows('da, in item 2', reader('da', inSecondItem, changes), [
-    ['Bo Ek deltog ikke i sagens behandling.', 'Bo Ek recusal 2'],
+    ['Bo Ek deltog ikke i sagens behandling.', 'Bo Ek departure 2; Bo Ek arrival 2'],
+    ['Bo Ek deltog ikke i sagens behandling på grund af inhabilitet.', 'Bo Ek recusal 2'],
   ]),
   ...rows('en, in item 2', reader('en', inSecondItem, changes), [
     ['Dr. Holm recused herself from voting on this item.', 'Anna Holm recusal 2'],

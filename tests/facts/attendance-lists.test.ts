@@ -118,7 +118,7 @@ testFacts([
     [
       'Til stede:\n\nJUR: Anna Holm, Bo Ek\nFraværende: Carla Dam\n\nMED: Dan Friis, Ida Lund',
       'Anna Holm present; Bo Ek present; Carla Dam absent; Dan Friis present; Ida Lund present',
-      miss('Anna Holm present; Bo Ek present; Carla Dam absent; Dan Friis absent; Ida Lund absent'),
+      miss('Anna Holm present; Bo Ek present; Carla Dam absent; Dan Friis unknown unknown; Ida Lund unknown unknown'),
     ],
     ['Fraværende: Bo Ek. I stedet deltog Carla Dam.', 'Bo Ek substituted; Carla Dam present substitute for Bo Ek'],
     [

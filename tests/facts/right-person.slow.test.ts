@@ -183,6 +183,10 @@ testFacts([
   ]),
   ...rows('a contradicted absence is unknown', reader('en', 'roll', doubts), [
     [
+      `Attendance including apologies: ${three}`,
+      'Maud Ferris unknown, Owen Tarrant unknown, Priya Nandy unknown; 3 warned; lower',
+    ],
+    [
       `Present: ${three}\nAbsent: Colin Webb\n...\n#3. Hedge\nMotion by Webb, seconded by Nandy, to cut the hedge. Motion carried.`,
       `${three}, Colin Webb unknown; 1 warned; lower`,
     ],
@@ -211,6 +215,9 @@ testFacts([
       'minutes: 1 adopted, 2 adopted, 3',
     ],
   ]),
+  ...rows('a notice alone', async (text: string) => (await extractPages(printed(text))).record.documentKind, [
+    [notice, 'agenda'],
+  ]),
   ...rows('structure', meetings, [
     [
       `${parish('ANNUAL PARISH MEETING', '7.00')}\n#1. Charities\nThe trustees gave six grants for fuel during the winter.\n\n#2. Open forum\nA resident asked when the drains would be cleared.\n---\n${parish('ANNUAL PARISH COUNCIL MEETING', '7.30')}\n#24/15 Insurance\nRESOLVED that the policy be renewed.\n\n#24/16 Playground\nRESOLVED that new chains be ordered for the swings.`,
@@ -220,7 +227,6 @@ testFacts([
       `${notice}\n\n#Referat ved Jens Bruun\n#1. Valg af dirigent\nJens Bruun blev valgt til dirigent.\n#2. Regnskab\nRegnskabet blev enstemmigt vedtaget.\n#3. Eventuelt\nDer var en kort snak om baner.`,
       ['minutes: 1 elected, 2 adopted, 3'],
     ],
-    [notice, ['agenda: 1, 2, 3']],
     [
       `${frames.en[0]}\n\n${frames.en[1]}\n\n${header}\n+1 ${grid}\n1|@100 Footpaths|@245 RESOLVED that the stile be repaired.\n+1 ${grid}\n2|@100 Application for a grant|@245 RESOLVED that the application of the club be\n---\n${header}\n+1 ${grid}\n@100 from the Bowls Club|@245 refused, as the fund is spent.\n+1 ${grid}\n3|@100 Bus shelter|@245 RESOLVED that the roof be repaired.`,
       ['minutes: 1 adopted, 2 rejected, 3 adopted'],

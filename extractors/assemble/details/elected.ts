@@ -125,10 +125,7 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
     const isLifted = exclusions.slice(-1).some((cue) => isElectedAfter(cue, sentence, place));
     const isExcluded =
       exclusions.length > 0 && !isLifted && !exclusions.some((cue) => year && sliceOf(folded, cue).endsWith(year));
-    const found =
-      isExcluded || hasCue(defeated, folded, sentence) || isOfEarlierYear(sentence, place)
-        ? []
-        : candidatesAt(sentence, place);
+    const found = isExcluded || hasCue(defeated, folded, sentence) ? [] : candidatesAt(sentence, place);
     const withOffice = found.map((each) => ({ ...each, office: each.office === undefined ? opening : each.office }));
     if (electsOffice(sentence) || (isOpen && isEntry(sentence, found, place))) stated.push(...withOffice);
     else if (isElection && hasCue(nominating, folded, sentence)) nominated.push(...withOffice);
@@ -147,7 +144,7 @@ function withoutSitting(all: readonly Candidate[], place: Place): readonly Candi
   const { folded, lexicon } = place.segmented;
   const rows = rowsOf([place.segment.body], place).flatMap((row) => entriesOf(row, place));
   const isListed = (row: Span): boolean => isEntry(row, candidatesAt(row, place), place);
-  const lists = sittingLists(rows, isListed, place);
+  const lists = [...sittingLists(rows, isListed, place), ...rows.filter((row) => isOfEarlierYear(row, place))];
   return all.filter(({ name }) => {
     const list = lists.find((each) => overlap(each, name) > 0);
     const bracket = list && bracketsIn(list, folded).find(({ start }) => start === name.end + 1);

@@ -79,7 +79,9 @@ export function labelEndsList(readings: readonly Attendee[], tagging: Tagging): 
     if (!absent || absent === label || !isAligned(absent.line, label.line) || names.length === 0) continue;
     const isBold = ({ line }: Label): boolean => line.bold || line.boldLead > 0;
     const isHeading = layout.text[label.end] === '\n';
-    if (isBold(absent) !== isBold(label) || (isHeading && linesIn(layout, names[0] ?? label)[0]?.bold)) continue;
+    const isAlike =
+      isBold(absent) === isBold(label) && (layout.text[absent.end] === ':') === (layout.text[label.end] === ':');
+    if (!isAlike || (isHeading && linesIn(layout, names[0] ?? label)[0]?.bold)) continue;
     const isGroup = labels.slice(0, i).some(({ words }) => words === label.words) || partyLabel(label.words, lexicon);
     const own = readings.filter((each) => overlaps(nameSpanOf(each), label));
     // "Bo Ek: on holiday" is an entry.

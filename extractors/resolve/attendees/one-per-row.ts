@@ -38,9 +38,11 @@ const piecesOf = (text: string, { start, end }: Span, piece: RegExp): Span[] =>
 
 /** Without their labels. A line with commas alone may be a run of pairs. */
 function rowsIn(text: string, zone: Span): Row[] {
-  return piecesOf(text, zone, /[^\s;:•●▪–-](?:\([^()\n]{0,80}\)|[^\n;:])*(?![^\n;]{0,40}:)/gu).flatMap((row) => {
+  const rows = piecesOf(text, zone, /[^\s;:•●▪–-](?:\([^()\n]{0,80}\)|[^\n;:]){0,2000}/gu);
+  return rows.flatMap((row) => {
+    if (text[row.end] === ':') return [];
     const isTabbed = text.slice(row.start, row.end).includes('\t');
-    const cells = piecesOf(text, row, isTabbed ? /[^\t]+/gu : /[^\s,](?:\([^()]{0,80}\)|[^,])*/gu);
+    const cells = piecesOf(text, row, isTabbed ? /[^\t]{1,2000}/gu : /[^\s,](?:\([^()]{0,80}\)|[^,]){0,2000}/gu);
     if (isTabbed || cells.length < 2 * minRows) return { cells: text[row.end - 1] === ',' ? [] : cells, isTabbed };
     return runsOf(cells, (_, __, run) => run.length < 2).map((pair) => ({ cells: pair, isTabbed: true }));
   });
@@ -75,18 +77,17 @@ export function rowHasOnePerson(readings: readonly Attendee[], tagging: Tagging)
       (cells) =>
         !cells.some(isPlace) &&
         cells.filter((cell) => namesIn(cell).length > 0 && nameLength(wordsOf(cell)) > 1).length >=
-          Math.max(minRows, run.length - 1),
+          Math.max(minRows, run.length / 2),
     );
-    const isPairs = people === 0 && run.every(({ cells, isTabbed }) => !isTabbed && cells.length === 2);
+    const isPairs =
+      people === 0 &&
+      run.every(({ cells, isTabbed }) => !isTabbed && cells.length === 2 && namesIn(cells[0]).length > 0);
     for (const [c, cells] of (people < 0 ? [] : columns).entries()) {
-      const named = cells.filter((cell) => namesIn(cell).length > 0).map(wordsOf);
-      const isShown =
-        cells.filter(isPlace).length >= minPlaceShare * run.length ||
-        (c > people &&
-          new Set(named).size < named.length &&
-          run.some((row) => row.isTabbed) &&
-          named.every((name) => layout.text.split(name).length - 1 === named.filter((other) => other === name).length));
-      if (c === people || !(isShown || isPairs)) continue;
+      const named = cells.filter((cell) => namesIn(cell).length === 1).map(wordsOf);
+      const isAttribute = isPairs
+        ? named.length >= (1 - minPlaceShare) * run.length
+        : c > people && areParties(named, layout.text);
+      if (c === people || !(isAttribute || cells.filter(isPlace).length >= minPlaceShare * run.length)) continue;
       for (const { cells: own } of run)
         for (const each of namesIn(own[c])) {
           const isTitled = each.entry?.titles.some(({ end }) => end <= nameSpanOf(each).start);
@@ -101,6 +102,11 @@ export function rowHasOnePerson(readings: readonly Attendee[], tagging: Tagging)
   return readings.flatMap((each) => changed.get(each) ?? each);
 }
 
+/** One of them stands in two rows, and none anywhere else in the minutes. */
+const areParties = (names: readonly string[], text: string): boolean =>
+  new Set(names).size < names.length &&
+  names.every((name) => text.split(name).length - 1 === names.filter((other) => other === name).length);
+
 /** "Holm Estates Ltd" */
 const isFirm = (printed: string): boolean => {
   const [, last = ''] = / (\p{Lu}[\p{L}/.]{1,8})\)?\.?$/u.exec(printed) ?? [];
@@ -113,11 +119,14 @@ export function roleIsNoPerson(readings: readonly Attendee[], tagging: Tagging):
   if (tagging.isAdapted) return readings;
   const after = (each: Attendee, words: RegExp): string =>
     words.exec(layout.text.slice(nameSpanOf(each).end, nameSpanOf(each).end + 80))?.[0] ?? '';
+  // Two capitals may be initials. More words before the suffix may be the firm of a person, unless that is already named.
+  const opensFirm = (each: Attendee, before: Attendee | undefined): boolean =>
+    /^ & Partner/u.test(after(each, /^.{0,12}/u)) ||
+    isFirm(after(each, /^ \p{Lu}[\p{L}/.]{2,8}(?![\p{L}/])/u)) ||
+    (before?.end === each.start - ', '.length && isFirm(after(each, /^(?: (?:&|\p{Lu}[\p{L}/.]{1,20})){2,4}(?=\n)/u)));
   const people = readings.filter(
-    (each) =>
-      !wholeIn(detailWords(lexicon).electing, sliceOf(folded, nameSpanOf(each))) &&
-      !/^ & Partner/u.test(after(each, /^.{0,12}/u)) &&
-      !isFirm(after(each, /^(?: (?:&|\p{Lu}[\p{L}/.]{1,20})){1,4}(?=[,;)\t\n])/u)),
+    (each, at) =>
+      !wholeIn(detailWords(lexicon).electing, sliceOf(folded, nameSpanOf(each))) && !opensFirm(each, readings[at - 1]),
   );
   // After a comma within a list, the firm is an entry of its own.
   const envoys = people.filter(

@@ -60,7 +60,7 @@ export function wrappedEntryIsOne(readings: readonly Attendee[], { rules, isAdap
     const gap = layout.text.slice(cut, next);
     if (!/^-?(?: \p{Ll}{2,3}){0,2}[ \n]$/u.test(gap) || linesIn(layout, { start, end }).length !== 2) continue;
     const printed = sliceOf(layout.text, { start, end });
-    const links = gap.match(/\p{Ll}+/gu) ?? [];
+    const links = gap.match(/\p{Ll}{2,3}/gu) ?? [];
     const isCut = layout.text[next - 2] === '-' || (links.length > 0 && links.every((word) => nameParticles.has(word)));
     const isAmongFull =
       links.length === 0 &&
