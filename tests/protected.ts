@@ -13,7 +13,7 @@ export async function assumeProtected(
     id,
     { file: fileId, version: record?.version ?? null, fingerprint: '', answer: 'by-wording' },
   ]);
-  const others = Object.entries(more).map(([id, each]) => [id, { answer: 'by-wording', ...each }]);
+  const others = Object.entries(more).map(([id, each]) => [id, { answer: 'by-wording', fingerprint: '', ...each }]);
   return { ...store, checked: { ...Object.fromEntries([...entries, ...others]) } };
 }
 

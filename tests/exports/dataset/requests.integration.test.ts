@@ -1,0 +1,63 @@
+// What one more document costs a server's dataset and index, in requests to the store and in files.
+import path from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { Archive } from '#operations/archive/archive.ts';
+import { openLocalResources } from '#operations/archive/local.ts';
+import { doneEvent } from '#pipeline/jobs/workers/batch.ts';
+import { blankResult } from '#pipeline/jobs/workers/result.ts';
+import { completeArrivals } from '#pipeline/store/records/arrivals.ts';
+import { openRunLog } from '#pipeline/store/records/run-log.ts';
+import { board, meeting } from '../../catalogue/club.ts';
+import { inventedVersion, item, keep, storeOf } from '../../catalogue/invented.ts';
+import { scratchFolder } from '../../scratch.ts';
+import { meilisearchKey, startMeilisearch } from '../../servers/meilisearch.ts';
+import { jsonIn } from './reader.ts';
+
+const sizes = [10, 100];
+
+const minutes = (number: number) =>
+  meeting(number % 100, board, {
+    name: `minutes-${number}`,
+    organization: `Club ${'abcdefghij'[Math.floor(number / 1000)]}${'klmnopqrst'[Math.floor(number / 100) % 10]}ington`,
+    items: [item(1, `Plot ${number}`)],
+  });
+
+async function costAmong(size: number, url: string) {
+  const store = await storeOf(...Array.from({ length: size }, (_, number) => minutes(number)));
+  await completeArrivals(store);
+  const [catalogue, out] = [`${size}.sqlite`, `data-${size}`].map((name) => path.join(scratchFolder(), name)) as [
+    string,
+    string,
+  ];
+  const spies = (['get', 'stat', 'open', 'putIfAbsent', 'replace', 'delete', 'list'] as const).map((verb) =>
+    vi.spyOn(store, verb),
+  );
+  await using archive = new Archive(await openLocalResources({ store: '', catalogue, jobs: 1 }, store));
+  await archive.run('export', { to: 'json', out });
+  await archive.run('push', { to: 'meilisearch', url, index: `among-${size}` });
+  await archive.run('updateOutputs', { logs: 'restart' });
+  const [record, log] = [minutes(size), openRunLog(store)];
+  await keep(store, record);
+  log.write(doneEvent(record.file, inventedVersion, { ...blankResult, status: 'read' }));
+  await log.flush();
+  const before = new Set(jsonIn(out, 'datapackage.json').resources.map((each: object) => JSON.stringify(each)));
+  for (const spy of spies) spy.mockClear();
+  const { outputs } = await archive.run('updateOutputs', { logs: 'follow' });
+  expect(outputs).toMatchObject([
+    { kind: 'dataset', state: 'updated', count: size + 1 },
+    { kind: 'index', state: 'updated', count: 1 },
+  ]);
+  const keys = spies.flatMap(({ mock }) => mock.calls.map(([key]) => key));
+  expect(keys.filter((key) => /^(?:originals|records|history|publication|arrivals)\/$/.test(key))).toEqual([]);
+  const files = jsonIn(out, 'datapackage.json').resources.filter((each: object) => !before.has(JSON.stringify(each)));
+  return keys.length + files.length;
+}
+
+it('costs no more in a larger archive, and does not list it', async () => {
+  const search = await startMeilisearch();
+  onTestFinished(() => search.close());
+  vi.stubEnv('MINUTEBOOK_MEILISEARCH_KEY', meilisearchKey);
+  vi.stubEnv('XDG_CACHE_HOME', scratchFolder());
+  const [small = 0, large] = await Array.fromAsync(sizes, (size) => costAmong(size, search.url));
+  expect(large).toBeLessThanOrEqual(1.1 * small);
+});
