@@ -25,10 +25,14 @@ const fileScores = z.object({
 });
 export type FileScores = z.infer<typeof fileScores>;
 
+/** The folder of the Danish councils' items, which are scored point by point and are no archive. */
+export const pointsName = 'points';
+
 export function archiveNames(): string[] {
   return fs
     .globSync('*/files.jsonl', { cwd: archivesFolder })
     .map((file) => path.dirname(file))
+    .filter((name) => name !== pointsName)
     .sort();
 }
 

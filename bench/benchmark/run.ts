@@ -11,10 +11,11 @@ import { atLeast, defaultWork, runCommand } from '#training/options.ts';
 import { buildCheckout, defaultCache } from '../compare/builds.ts';
 import { measureAnswers } from './answers/replay.ts';
 import { addTrialOptions, scoreOwnModel, type TrialOptions } from './answers/trial-command.ts';
-import { archiveNames, committedScores } from './archives.ts';
+import { archiveNames, committedScores, pointsName } from './archives.ts';
 import { isAddress, publicHost } from './download.ts';
 import { commitScores, registerFigures } from './figures.ts';
 import { measureArchive } from './measure.ts';
+import { measurePoints } from './points/measure.ts';
 import { archiveTable, changeList, coverage, coverageFailures, floorFailures, pooledTable } from './report.ts';
 
 interface Options extends TrialOptions {
@@ -37,9 +38,15 @@ function mirrorsOf(given: readonly string[] | undefined): string[] {
 async function benchmark(options: Options): Promise<void> {
   const { only, changes, answers, write, mirror, jobs } = options;
   const settings = { mirrors: mirrorsOf(mirror), work: defaultWork, jobs };
-  const names = [...new Set(only ?? archiveNames())];
+  const names = [...new Set(only ?? archiveNames())].filter((name) => name !== pointsName);
   const build = buildCheckout(defaultCache);
   if (options.model ?? options.provider) return scoreOwnModel(names, { ...options, ...settings }, build);
+  if (!answers && (only?.includes(pointsName) ?? true)) {
+    const { lines, holds } = await measurePoints(settings, build, write ?? false);
+    console.log(`${lines.join('\n')}\n`);
+    if (!holds) process.exitCode = 1;
+    if (names.length === 0) return;
+  }
   const [measure, part] = answers ? [measureAnswers, 'answer-scores' as const] : [measureArchive, 'scores' as const];
   const measured = await Array.fromAsync(names, (name) => measure(name, settings, build));
   const scored = measured
@@ -68,7 +75,9 @@ await runCommand(
   addTrialOptions(
     new Command('npm run benchmark --')
       .description('Scores this checkout on real, public minutes. bench/archives/README.md explains the scores.')
-      .addOption(new Option('--only <archives...>', 'score only these archives').choices(archiveNames()))
+      .addOption(
+        new Option('--only <archives...>', 'score only these archives').choices([...archiveNames(), pointsName]),
+      )
       .addOption(new Option('--changes [measures...]', 'list the facts that became wrong or right').choices(listable))
       .option('--answers', 'score the committed answers of a large model, instead of the offline reader')
       .option('--write', 'make these scores the committed ones, which also moves the floors')

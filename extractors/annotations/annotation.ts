@@ -111,6 +111,10 @@ export interface DecisionAnnotation extends ItemClaim {
   /** The vote on its own motion, and those on the other motions of its item. */
   readonly vote?: Span | undefined;
   readonly otherVotes?: readonly Span[] | undefined;
+  /** It is a verdict on points of a recommendation, or on one of several matters. The votes in this text are its own. */
+  readonly answer?: Span | undefined;
+  /** Whether the model of verdicts is unsure of it. By default, `validation/doubts` judges that. */
+  readonly doubtful?: boolean | undefined;
   /** Equal to that of its vote. Without it, the nearest vote is taken. */
   readonly link?: number | undefined;
 }

@@ -24,6 +24,7 @@ import { withEffects } from './effects.ts';
 import { withoutHandwriting } from './handwriting.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { type Taught, withModel } from './model/apply.ts';
+import { withPointDecisions } from './points/points.ts';
 import { withProfile } from './profile/apply.ts';
 import { waivedIn } from './profile/residual/targets.ts';
 import { withStated } from './stated.ts';
@@ -63,7 +64,8 @@ export function annotateFound(
     readings: tagging.candidates.filter(({ role }) => role === 'decision').map(readingOf),
   };
   const notes = { ...annotated.notes, ...missed, ...details, regions };
-  return withAgreeingFacts(withEffects(withConsentDecisions(withStated({ ...annotated, notes }))));
+  const listed = withConsentDecisions(withStated({ ...annotated, notes }));
+  return withAgreeingFacts(withPointDecisions(withEffects(listed)));
 }
 
 function readingOf({ start, end, touched, values }: Candidate): Reading {

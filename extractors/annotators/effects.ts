@@ -177,7 +177,7 @@ function opensWithApproval(own: readonly Span[], draft: Draft): boolean {
 }
 
 /** The first sentence that does anything refuses, and no later one grants. */
-function refuses(spans: readonly Span[], draft: Draft): boolean {
+export function refuses(spans: readonly Span[], draft: Draft): boolean {
   const { segmented } = draft;
   const { folded, lexicon } = segmented;
   const { amendments, motions, recommendations } = detailWords(lexicon);

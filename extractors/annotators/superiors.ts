@@ -1,7 +1,7 @@
 // Detects that a committee's approval must be confirmed by a higher body.
 //
 //   Approved, subject to ratification by the Council.        Sagen afgøres af: Byrådet
-import type { Item } from '#schemas/record.ts';
+import type { Decision, Item } from '#schemas/record.ts';
 import { firstOffset, hull } from '../annotations/spans.ts';
 import { sentencesOf } from '../assemble/details/place.ts';
 import { cuesIn, detailWords, hasCue } from '../assemble/details/words.ts';
@@ -18,6 +18,12 @@ const nameReach = 45;
 const lineReach = 160;
 /** Letters by which the forms of a body's name differ. */
 const maxEnding = 4;
+
+/** Other items from which a meeting has a word of its own for recommending. */
+const minRecommendations = 2;
+
+const saysRecommended = ({ outcome, outcomeVerbatim }: Decision): boolean =>
+  outcome === 'recommended' && outcomeVerbatim !== null;
 
 const matchers = perLexicon(({ language: { effects, details } }) => ({
   subordinates: listMatcher([...details.committees, ...effects.subordinates]),
@@ -51,6 +57,9 @@ export function awaitsSuperior(own: readonly Span[], operative: readonly Span[],
   const after = { start: end, end: Math.max(end, Math.min(end + lineReach, next ?? Infinity, segment.body.end)) };
   const sentences = [...sentencesOf(draft, [...own, ...operative]), ...sentencesOf(draft, [after]).slice(0, 1)];
   if (sentences.some(forwards) || isForAnother(operative, segmented, context)) return true;
+  // A clerk who writes "Recommended" under other items means what "Approved" says.
+  if (draft.items.filter((each) => each !== item && each.decisions.some(saysRecommended)).length >= minRecommendations)
+    return false;
   // The label opens its line or sentence, and the last of the bodies after it decides.
   return cuesIn(competence, folded, hull([segment.title, segment.body])).some((label) => {
     const [line = ''] = /^[\s:]{0,3}[^\n.]{0,160}/u.exec(layout.text.slice(label.end, label.end + lineReach)) ?? [];

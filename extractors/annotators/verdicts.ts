@@ -18,6 +18,7 @@ import { distantRulings, resultMatchers, rulingIn } from '../parse/decisions/rul
 import { lacksSubject } from '../parse/decisions/subjectless.ts';
 import { nothing, opensEmptyField } from '../parse/empty-fields.ts';
 import { headsConsentList, namesConsentList } from '../parse/items/consent.ts';
+import { voteMatchers } from '../parse/votes/matchers.ts';
 import { isMotion, reportedOutcome } from '../resolve/decisions/context.ts';
 import { isDitto } from '../resolve/decisions/links.ts';
 import { minUnstated } from '../resolve/decisions/proposals.ts';
@@ -50,6 +51,7 @@ export function withoutVerdict(
   const { segmented } = draft;
   const { layout, folded, lexicon } = segmented;
   if (isDitto({ start, end }, segmented)) return undefined;
+  if (isOnlyTied({ start, end }, draft)) return 'unproven';
   const votes = item.votes.filter(({ id }) => decision.votes.includes(id));
   const [title, isListed] = [titleOf(item, draft), isInCarriedList(decision, item, draft)];
   const isLost = ({ result, counts: { yes, no }, evidence }: Vote): boolean =>
@@ -92,6 +94,16 @@ export function withoutVerdict(
     (each) => sharedLength([each], own) > 0 && each.outcomes.some(([one, p]) => one === outcome && p >= minUnstated),
   );
   return isSure === false ? 'unproven' : undefined;
+}
+
+/** "De stemmen staken.": what follows from a tie depends on the body's rules. */
+function isOnlyTied(span: Span, { segmented: { folded, lexicon } }: Draft): boolean {
+  const { results, beside } = voteMatchers(lexicon);
+  const ties = [results, beside]
+    .flatMap((each) => cuesIn(each, folded, span))
+    .filter(({ meaning }) => meaning === 'tied');
+  const stated = ties.length > 0 ? cuesIn(decisionMatchers(lexicon).outcomes, folded, span) : [];
+  return stated.length > 0 && stated.every((each) => sharedLength([each], ties) > 0);
 }
 
 /** It is printed in a consent list that was carried, and has no motion of its own. */

@@ -8,9 +8,9 @@ import type {
   VoteAnnotation,
 } from '../annotations/annotation.ts';
 import { originalOf } from '../annotations/annotation.ts';
-import { factSpan, firstOffset, itemIndexAt, lastHeadingAt, sameSpan } from '../annotations/spans.ts';
+import { factSpan, firstOffset, hull, itemIndexAt, lastHeadingAt, sameSpan } from '../annotations/spans.ts';
 import type { Segmented } from '../outline/model.ts';
-import type { Span } from '../text/span.ts';
+import { overlaps, type Span } from '../text/span.ts';
 import type { Built } from './build.ts';
 
 type ItemAnnotation = DecisionAnnotation | VoteAnnotation | AttachmentAnnotation;
@@ -137,7 +137,7 @@ function ownersOf(
   votes: readonly Placed<Vote>[],
   decisions: readonly Placed<Decision>[],
 ): Map<Placed<Vote>, Placed<Decision> | undefined> {
-  const linksOf = ({ annotation }: Placed<Decision>): Pick<DecisionAnnotation, 'vote' | 'otherVotes'> => {
+  const linksOf = ({ annotation }: Placed<Decision>): Pick<DecisionAnnotation, 'vote' | 'otherVotes' | 'answer'> => {
     const original = originalOf(annotation);
     return original.role === 'decision' ? original : {};
   };
@@ -148,6 +148,7 @@ function ownersOf(
   const owners = votes.map(
     (vote) =>
       decisions.find((each) => isAt(vote, linksOf(each).vote)) ??
+      possible(vote).find((each) => overlaps(linksOf(each).answer ?? hull([]), vote.annotation)) ??
       possible(vote).find(({ link }) => link !== undefined && link === vote.link),
   );
   // A vote within a decision has the first claim to it.

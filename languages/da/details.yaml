@@ -7,7 +7,10 @@ demonstratives: [denne, dette, disse]
 moving: [foreslog, foreslår, foreslås, (stillede|stiller|fremsatte|fremsætter) … *forslag*, 'forslag [#] (om|:)',
   indstiller, indstillede, indstilles]
 substance: [at, om]
-points: [at, ad, '*punkt', '*punkter', '*punkterne', pkt., pkt, indstilling, indstillingerne, nr.]
+points: [at, ad, '*punkt', '*punkter', '*punkterne', pkt., pkt, dot, indstilling, indstillingerne]
+ranges: [til]
+rest: [(øvrige|resterende|andre) (*punkt*|indstilling*|at*), resten af *indstilling*, samlede indstilling*, resten (godkend*|anbefal*|tiltr*), i øvrigt, de øvrige (blev|godkend*|anbefal*|tiltr*)]
+remarks: [med, idet, dog, som, af, da, efter]
 readings: ['(første|anden|tredje|1.|2.|3.) behandling']
 reasons: [motivering, motivation, begrundelse, stillet af]
 amounts:

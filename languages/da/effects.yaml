@@ -16,7 +16,7 @@ refusing: [afslå, afslås, afslår, afslog, afslaa, afslaas, afvise, afvises, a
 verdicts: [afslag]
 granting: [godkende, godkendes, godkender, godkendte, godkendt, bevilge, bevilges, bevilger, bevilgede, bevilget,
   imødekomme, imødekommes, imødekommer, imødekommet, tiltræde, tiltrædes, tiltræder, tiltrådte, tiltrådt, vedtages,
-  ydes, yder, afsætte, afsættes, frigive, frigives, tildele, tildeles, købe, købes, '<give> [der] [en|et] <leave>']
+  ydes, yder, afsætte, afsættes, frigive, frigives, tildele, tildeles, købe, købes, ansætte, ansættes, '<give> [der] [en|et] <leave>']
 acting: [bemyndig*, '*mandat', delegere*, pålægge*, anmode, anmodes, anmoder, orientere*, udsætte*, udsat, undersøge*,
   ophæve*, omgøre*, påklage*, tager stilling, drøfte*, ændre, ændres, til efterretning]
 asides: [fordi, idet, da, selvom, hvorvidt, hvilket, som, hvor, når, eftersom]

@@ -9,6 +9,9 @@ moving: [beantragt, beantragen, beantragte, (stellt|stellte|stellen) (den|einen|
   (schlägt|schlug|schlagen) … vor, wird vorgeschlagen, 'antrag [#] :', 'vorschlag [*] [*] :']
 substance: [dass, daß, auf, zur, zum, für, über]
 points: ['*punkt', '*punkte', '*punkten', ziffer, ziffern, ziff., nr.]
+ranges: [bis]
+rest: ['(übrigen|restlichen|übrige) (*punkt*|ziffer*)', im übrigen]
+remarks: [mit, wie, bei]
 readings: ['in (erster|zweiter|dritter|1.|2.|3.) lesung']
 reasons: [begründung, sachverhalt]
 amounts:

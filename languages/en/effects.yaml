@@ -20,7 +20,7 @@ refusing: [<refuse>, rejects, denies, refuses, declines, disapproves, disallows,
   (raise|lodge|submit|register) (an|a strong|its) objection,
   (not to|to not|do not|does not|cannot|unable to|will not|shall not|would not|should not) <grant>,
   (not be|be not|is not|are not) <granted>, 'withh(old|olds) [its] <leave>',
-  no <leave> … (be|is) (made|given|awarded|granted|offered), (make|give|award) no <leave>, (ought not to|do not) pass]
+  no <leave> … (be|is) (made|given|awarded|granted|offered), (make|give|award) no <leave>, (ought not to|ought not|do not) pass]
 verdicts: ['[maintain] objection [maintained|ratified|upheld]', object, strong objection, refusal, denial]
 granting: [approve, approves, approved, approving, grant, grants, granted, granting, accept, accepts, accepted,
   accepting, award, awards, awarded, awarding, adopt, adopts, adopted, adopting, allocate*, appoint, appoints,

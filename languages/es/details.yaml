@@ -9,6 +9,9 @@ moving: [propone, proponen, propuso, mociona, 'propuesta [#] :',
   '(presenta|presentó|hizo|hace) (la|una) [siguiente] (moción|propuesta)']
 substance: [que, para, sobre, de (*ar|*er|*ir)]
 points: [punto, puntos, apartado, apartados]
+ranges: [al]
+rest: ['(demás|restantes) (puntos|apartados)', el resto]
+remarks: [con, por]
 readings: ['en (primera|segunda|tercera) lectura']
 reasons: [exposición de motivos, justificación]
 amounts:

@@ -9,6 +9,9 @@ moving: [(stelt|stelde|stellen) … voor, voorgesteld wordt, wordt voorgesteld, 
   (dient|diende) … motie, doet een voorstel]
 substance: [dat, om, tot, te]
 points: ['*punt', '*punten', onderdeel, onderdelen]
+ranges: [tot]
+rest: ['overige (*punten|onderdelen)', voor het overige]
+remarks: [met, conform]
 readings: ['in (eerste|tweede|derde) lezing']
 reasons: [toelichting, motivering]
 amounts:

@@ -9,6 +9,9 @@ moving: [foreslo, foreslår, foreslås, (fremmet|fremmer|fremja|fremsatte|satte 
   'forslag [#] (om|:)', innstiller]
 substance: [at, om, å]
 points: ['*punkt', '*punktene', '*punkta', pkt., pkt]
+ranges: [til]
+rest: ['(øvrige|resterende) *punkt*', resten av *innstilling*, for øvrig]
+remarks: [med, som, mot]
 readings: ['(første|andre|annen|1.|2.) gangs (behandling|handsaming)']
 reasons: [motivering, begrunnelse, grunngjeving, forslagsstiller]
 amounts:

@@ -39,7 +39,7 @@ export function editAnnotations(draft: Draft, { changes, covers, unseen = [] }: 
   const annotations: Annotation[] = [];
   for (const change of changes.filter((each) => each.role === role)) {
     const touched = targets.filter(({ evidence }) => sharedLength(evidence, change.passages) > 0);
-    const match = bestMatch(touched, change);
+    const match = isDivided(touched, change) ? undefined : bestMatch(touched, change);
     const replaced = [...new Set([...(match ? [match] : []), ...alsoReplaced(change, match, touched, targets)])];
     targets = targets.filter((target) => !replaced.includes(target));
     const replaces = replaced.map(({ annotation }) => annotation);
@@ -88,6 +88,13 @@ function editedTarget(
     values,
     under,
   };
+}
+
+/** The change was made on a decision that is now read point by point. It holds for all of that text, and for no single point. */
+function isDivided(touched: readonly Target[], { passages }: LocatedChange): boolean {
+  const isPart = ({ annotation, evidence }: Target): boolean =>
+    'answer' in annotation && sharedLength(evidence, passages) > minSimilarity * lengthOf(evidence);
+  return touched.filter(isPart).length > 1;
 }
 
 /** Facts can share their evidence, such as two people in one sentence. Their values then decide. */

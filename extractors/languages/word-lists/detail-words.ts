@@ -22,6 +22,12 @@ export const detailWords = z.strictObject({
   substance: phrases,
   /** Words before the numbers of a recommendation's points. */
   points: phrases,
+  /** Single words between the two ends of a range of points: "1 to 3". */
+  ranges: z.array(z.string().regex(/^\p{L}+$/u)).readonly(),
+  /** Words for the points that a decision has not named: "the remaining points". */
+  rest: phrases,
+  /** Single words after which a verdict only adds a remark: "Approved with …", "Approved since …". */
+  remarks: z.array(z.string()).readonly(),
   /** Words that record the readings of the measure that was just moved: "read a third time". */
   readings: phrases,
   /** Labels of the parts of a proposal that are not put to the meeting: its reasons, its authors. */

@@ -101,8 +101,10 @@ export function namesFitCounts(vote: Vote, context: VoteContext): Vote {
 export function resultAgreesWithCounts(vote: Vote, context: VoteContext, votes: readonly Vote[]): Vote {
   const { counts, facts } = read(vote, context);
   const { yes, no } = counts;
-  if (no === null || facts.sided || (yes ?? 0) >= no) return vote;
+  if (no === null || facts.sided) return vote;
   const said = firstPhrase(voteMatchers(context.rules.segmented.lexicon).results, wordsOf(vote, context))?.meaning;
+  if ((yes ?? 0) >= no)
+    return vote.result === 'tied' && said !== 'tied' && (yes ?? 0) > no ? { ...vote, result: 'pass' } : vote;
   if (said === 'pass' && yes !== null)
     return withheld(vote, { result: null }, `The motion is said to be carried with ${yes} for and ${no} against.`);
   const { listed } = sizeOfBody(vote, votes, context);

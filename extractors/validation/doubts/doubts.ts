@@ -29,6 +29,8 @@ export function withDoubts(record: MinutesRecord, facts: MinutesFacts): MinutesR
     if (!origin) return decision;
     // The user has taught what these words mean.
     if (origin.constraints?.includes('listedOutcome')) return { ...decision, doubtful: false };
+    if (origin.doubtful !== undefined)
+      return { ...decision, doubtful: origin.doubtful && decision.outcome !== 'unknown' };
     // An entry of a consent list is as certain as the motion on that list.
     const { motion } = origin;
     const judged = motion ? all.find((each) => sharedLength(each.decision.evidence, [motion]) > 0) : { decision, item };

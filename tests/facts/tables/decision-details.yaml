@@ -211,7 +211,8 @@
         4) Broen males.
         Beslutning:
         Indstillingens punkt 1-3 blev godkendt. Punkt 4 blev udsat.
-      operative: Hallen sælges. | Banen lukkes. | Stien flyttes.
+      outcomes: adopted | postponed
+      operative: Hallen sælges. | Banen lukkes. | Stien flyttes. | Broen males.
     - da: |-
         Indstilling:
         1) Hallen sælges.
@@ -220,7 +221,8 @@
         4) Broen males.
         Beslutning:
         Indstillingen godkendt, idet punkt 2 udgår.
-      operative: Hallen sælges. | Stien flyttes. | Broen males.
+      outcomes: adopted | withdrawn
+      operative: Hallen sælges. | Stien flyttes. | Broen males. | Banen lukkes.
     - da: |-
         Indstilling:
         1) Hallen sælges.

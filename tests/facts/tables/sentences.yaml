@@ -1112,7 +1112,7 @@
     - da: |-
         !Beslutning
         Indstillingspunkt 1-4 anbefales. Indstillingspunkt 5 taget til efterretning.
-      outcomes: recommended
+      outcomes: recommended | noted
     - da: |-
         !Beslutning
         Indstillingen blev godkendt. Venstre kunne ikke tiltræde indstillingen.

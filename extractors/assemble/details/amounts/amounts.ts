@@ -8,12 +8,12 @@ import { isConfirmed, withConfirmed } from '#schemas/confirmation.ts';
 import { isDoubtful, modelAmountRule } from '#schemas/decision.ts';
 import type { Amount } from '#schemas/record.ts';
 import { localCurrency, onlyCurrency } from '../currency.ts';
-import { payeeOf, withRankedPayees } from '../payees/payees.ts';
+import { payeeOf, readsAsName, withRankedPayees } from '../payees/payees.ts';
 import { periodOf } from '../payees/periods.ts';
 import { cite, type Place, passagesOf } from '../place.ts';
 import { printedAt } from '../typed.ts';
 import { withKind } from './kinds.ts';
-import { ownerOf, ownSpans, type Reading } from './owners.ts';
+import { ownerOf, ownSpans, type Reading, takesReported } from './owners.ts';
 import { grandTotals } from './same-money/totals.ts';
 import { withCommonOpinions } from './same-sentences.ts';
 import { isCounted, isPossible, isReceived, recordFields, type Sum, undecided } from './states.ts';
@@ -54,8 +54,7 @@ function firstStates(decisions: readonly Reading[], tables: Tables): [Reading, S
       const isInText = owners.length > 0;
       if (taken.has(sum.start) || (!isInText && totals.has(sum))) continue;
       const nearest = isInText || sharedLength([sum], barred) > 0 ? undefined : ownerOf(sum, sums, neighbours);
-      // A refusal spends none of the sums in its report.
-      if (nearest?.place.decision.outcome === 'rejected') continue;
+      if (nearest && !takesReported(sum, nearest)) continue;
       for (const owner of nearest ? [nearest] : owners)
         found.get(owner)?.push(withKind(withPayee(sum, sums, owner), isInText, owner));
     }
@@ -88,7 +87,7 @@ function amountOf(sum: Sum, place: Place): Amount {
     currency: sum.currency ?? (hasSign ? localCurrency(verbatim, place.segmented) : onlyCurrency(place.segmented)),
     verbatim,
     ...recordFields(sum),
-    ...(payee && { payee: payeeAt(payee, place) }),
+    ...(payee && (payee.source === 'model' || readsAsName(payee, place)) && { payee: payeeAt(payee, place) }),
     ...(period && { period }),
     evidence: cite(place, sum, sum.isGiven ? modelAmountRule : 'amount'),
   };

@@ -6,7 +6,7 @@ import { fold } from '#extractors/text/folding.ts';
 import { creditSuffix } from '#extractors/text/international.ts';
 import { firstPhrase, hasPhrase, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
-import { agreesInPart, leavesOutPoints } from '../points.ts';
+import { agreesInPart } from '../points.ts';
 import { adoptedSubstitute } from '../substitutes.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { isListed } from './lists.ts';
@@ -172,13 +172,9 @@ export function contingencyNeedsPrice(sums: readonly Sum[], reading: Reading): S
   return sure.filter((sum) => !sum.isGiven && isContingency(sum, sums, reading) && !hasPrice(sum)).map(doubted);
 }
 
-/** "Point 1 approved. Point 2 postponed.": the operative text has the agreed points, and the others are left in the report. */
+/** "Approved, except for the grant to the choir.": nothing says which of the proposed sums was left out. */
 export function pointMayBeLeftOut(sums: readonly Sum[], { place }: Reading): Sum[] {
   const sure = sums.filter((sum) => isCounted(sum) && sum.head !== 'payments');
-  const outside = sure.filter(({ isOwn }) => !isOwn);
   const proposed = sure.filter((sum) => sharedLength([sum], place.passages) === 0);
-  if (outside.length + proposed.length === 0) return [];
-  // If the decision only agrees in part, nothing says which of them was left out.
-  const left = leavesOutPoints(place) ? outside : proposed.length > 1 && agreesInPart(place) ? proposed : [];
-  return left.filter(({ isGiven }) => !isGiven).map(doubted);
+  return proposed.length > 1 && agreesInPart(place) ? proposed.filter(({ isGiven }) => !isGiven).map(doubted) : [];
 }

@@ -1,6 +1,7 @@
 // Finds the decision that a sum belongs to, if the sum is printed outside the text of all decisions.
 
 import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
+import { dropped } from '#extractors/annotations/matter.ts';
 import { hull, sharedLength } from '#extractors/annotations/spans.ts';
 import { asksToReconsider, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
 import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
@@ -8,7 +9,7 @@ import { wordCount } from '#extractors/text/characters.ts';
 import { memoised } from '#extractors/text/memoised.ts';
 import { firstPhrase } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
-import type { DecisionPart } from '#schemas/record.ts';
+import type { DecisionPart, SectionRole } from '#schemas/record.ts';
 import { type Place, paragraphsOf, passagesOf } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import type { PrintedSum } from './sums.ts';
@@ -60,6 +61,22 @@ export function isBareTable({ place, marked, isAdded }: Reading): boolean {
         /\d\P{L}{0,3}(?:\p{L}{2,3}\.?)?$/u.test(sliceOf(segmented.folded, line)) &&
         !hasCue(outcomes, segmented.folded, line),
     );
+}
+
+/**
+ * Whether a sum from elsewhere in the item can be the decision's. A refusal or postponement spends none, and an answer
+ * to a recommendation has only those of its own points, and of a table of payments.
+ */
+export function takesReported({ head }: PrintedSum, { place, operative }: Reading): boolean {
+  const { decision, segment } = place;
+  if (dropped.has(decision.outcome) && !decision.typed?.includes('outcome')) return false;
+  const bodiesOf = (role: SectionRole): Span[] =>
+    segment.sections.flatMap((each) => (each.role === role ? each.body : []));
+  const recommended = bodiesOf('recommendation');
+  const isAnswer =
+    sharedLength(bodiesOf('decision'), place.passages) > 0 &&
+    operative.some(({ evidence }) => sharedLength(evidence, recommended) > 0);
+  return decision.outcome !== 'rejected' && (!isAnswer || head === 'payments');
 }
 
 const spanOf = ({ place }: Reading): Span => hull(place.passages);

@@ -6,7 +6,7 @@ import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { DecisionPart } from '#schemas/record.ts';
 import { isCarried, paragraphsOf, sentencesOf, surroundings, wordsIn } from '../place.ts';
-import { namedPoints, pointsOf } from '../points.ts';
+import { answersPoints, namedPoints, pointsOf } from '../points.ts';
 import { referenceIn } from '../reference.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { differsInSums } from './exclusions.ts';
@@ -41,15 +41,20 @@ export function announcedText(search: Search): Span[] {
 
 /** "As recommended by the finance committee", if that committee has worded its advice itself. */
 export function earlierRecommendation(search: Search): Span[] {
-  return search.earlier && referenceIn([search.earlier], search) === null ? [search.earlier] : [];
+  const { earlier, section } = search;
+  if (!earlier || referenceIn([earlier], search) !== null) return [];
+  return section && answersPoints(earlier, pointsOf(section.body, search), search) ? [] : [earlier];
 }
 
 /** The points of the section that the decision agrees to, with the changes of a committee that it names. */
 export function labelledSection(search: Search): (Span | DecisionPart)[] {
   const { section, earlier, segmented } = search;
   if (!section) return [];
-  const points = namedPoints(pointsOf(section.body, search), search);
-  return earlier && outcomeIn(segmented, [earlier])?.outcome === 'adopted-amended' ? [...points, earlier] : points;
+  const all = pointsOf(section.body, search);
+  const isByPoint = earlier !== undefined && answersPoints(earlier, all, search);
+  const points = namedPoints(all, isByPoint ? earlier : hull(search.passages), search);
+  const isChanged = earlier && (isByPoint || outcomeIn(segmented, [earlier])?.outcome === 'adopted-amended');
+  return isChanged ? [...points, earlier] : points;
 }
 
 /** The item's only proposal, however long its lists or the debate before the verdict. */

@@ -25,6 +25,7 @@ import {
   proposalInTitle,
   refusedRequest,
 } from './nearby.ts';
+import { withWholeTable } from './payments.ts';
 import { partAt, type Search, type Sources, searchFor } from './search.ts';
 
 interface Preference {
@@ -64,9 +65,13 @@ export function operativeOf(place: Place, sources: Sources): DecisionPart[] {
   const search = searchFor(place, sources);
   if (!search) return [];
   const { marked } = search;
+  if (search.isAnswer) {
+    const points = marked.map((each) => partAt(each, place));
+    return isRestated(points, place, referred.restatedShare) ? [] : points;
+  }
   for (const { find, restatedShare, narrowsMarks } of Object.values(preferences)) {
     if (marked.length > 0 && !narrowsMarks) break;
-    const found = find(search).map((each) => ('text' in each ? each : partAt(each, place)));
+    const found = withWholeTable(find(search), search).map((each) => ('text' in each ? each : partAt(each, place)));
     const parts = find === markedText ? found : found.filter(({ evidence }) => isMatter(evidence, place));
     if (parts.length === 0 || (restatedShare && isRestated(parts, place, restatedShare))) continue;
     if (marked.length === 0 || parts.some(({ evidence }) => sharedLength(evidence, marked) > 0)) return parts;

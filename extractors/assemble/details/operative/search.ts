@@ -26,6 +26,8 @@ export interface Sources {
 export interface Search extends Place {
   /** The operative text that its source gives, or else the tagger. It overrules any other words. */
   readonly marked: readonly Span[];
+  /** `marked` are the points that its verdicts answer, and no others may be added. */
+  readonly isAnswer: boolean;
   /** Its source has not said that it has none. */
   readonly isSought: boolean;
   /** It adopts, rejects or recommends its matter. */
@@ -56,7 +58,8 @@ export function searchFor(place: Place, sources: Sources): Search | undefined {
   const origin = annotation?.role === 'decision' ? originalOf(annotation) : undefined;
   // A language model also says what was postponed or withdrawn.
   const isAnswered = origin?.source === 'model' && Boolean(origin.operative?.length);
-  if (undecided.has(outcome) && !isAnswered) return undefined;
+  const isAnswer = origin?.answer !== undefined && origin.operative !== undefined;
+  if (undecided.has(outcome) && !isAnswered && !isAnswer) return undefined;
   // A lost motion to delay refuses nothing, and the item's matter belongs to the decision that follows.
   const rank = outcome === 'rejected' && rankOfMotion(sliceOf(segmented.folded, hull(passages)), segmented.lexicon);
   const isDelay = rank === 'postponement' || rank === 'referral' || rank === 'procedural';
@@ -64,7 +67,7 @@ export function searchFor(place: Place, sources: Sources): Search | undefined {
   const motionWords = origin?.motionWords && isInItem(origin.motionWords, place) ? origin.motionWords : undefined;
   const earlier = earlierHandling(place);
   // "As the committee recommended" refers to the history, in which the tagger marks nothing.
-  const citesHistory = origin?.source === 'tagger' && earlier !== undefined;
+  const citesHistory = origin?.source === 'tagger' && earlier !== undefined && !isAnswer;
   const given = citesHistory ? undefined : givenBy(annotation);
   const marked = given ?? (citesHistory ? [] : (substituteFor(place) ?? taggedFor(place, motionWords, sources)));
   const isSought = given?.length !== 0;
@@ -72,8 +75,8 @@ export function searchFor(place: Place, sources: Sources): Search | undefined {
   const reference = decides && isSought ? referenceOf(place, earlier) : null;
   return {
     ...place,
-    marked: marked.filter((span) => isInItem(span, place) && !isNoMatter(span, place, isAnswered)),
-    ...{ isSought, decides, reference, motionWords },
+    marked: marked.filter((span) => isInItem(span, place) && !isNoMatter(span, place, isAnswered || isAnswer)),
+    ...{ isAnswer, isSought, decides, reference, motionWords },
     earlier: reference === 'recommendation' ? earlier : undefined,
     section: reference ? sectionOf(reference, place) : undefined,
     brevity: decides ? brevityOf(place) : null,

@@ -97,6 +97,19 @@ function isAttendeeOrTitle(name: Span, place: Place): boolean {
   );
 }
 
+/** A name, unlike a clause, a lone "There" or the label of a row such as "Year 3". */
+export function readsAsName(span: Span, { segmented: { layout, lexicon } }: Place): boolean {
+  const { functionWords, units } = payeeWords(lexicon);
+  const words = sliceOf(layout.text, span).match(/\p{L}{1,60}/gu) ?? [];
+  const isClause = words.some((word, i) =>
+    lexicon.language.general.that.includes(i === 0 && word !== word.toUpperCase() ? fold(word) : word),
+  );
+  // Initials such as "AT" are no function word.
+  const isCommon = (word: string): boolean =>
+    word !== word.toUpperCase() && (functionWords.has(fold(word)) || units.has(fold(word)));
+  return !isClause && words.length <= maxNameWords && !words.every(isCommon);
+}
+
 /** A model may point at a whole paragraph, or at the mover. */
 function isName(span: Span, place: Place): boolean {
   return wordsIn(place, span) <= maxNameWords && !isMover(span, place);

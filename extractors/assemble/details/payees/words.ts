@@ -5,7 +5,9 @@ import { listMatcher, phraseMatcher } from '#extractors/text/phrases/matcher.ts'
 
 export const withoutStops = (word: string): string => word.replaceAll('.', '');
 
-export const payeeWords = perLexicon(({ language: { attendance, details, general, meeting, payees } }) => ({
+const timeUnits = ['year', 'quarter', 'month', 'weekOfYear'];
+
+export const payeeWords = perLexicon(({ language: { attendance, details, general, meeting, payees, code } }) => ({
   links: payees.links.map(({ words, after }) => ({ words: listMatcher(words), after: listMatcher(after) })),
   linkWords: listMatcher([...new Set(payees.links.flatMap(({ words }) => words))]),
   purposeLinks: listMatcher(payees.purposeLinks),
@@ -22,6 +24,9 @@ export const payeeWords = perLexicon(({ language: { attendance, details, general
   connectors: new Set([...payees.connectors, '&', '+']),
   functionWords: new Set([...general.functionWords, ...details.prepositions]),
   forms: new Set([...companyWords, ...meeting.forms.map(withoutStops), ...payees.forms]),
+  units: new Set(
+    timeUnits.map((unit) => new Intl.DisplayNames(code, { type: 'dateTimeField' }).of(unit)?.toLowerCase()),
+  ),
   notPayees: listMatcher(payees.notPayees),
   ownNames: new Set(payees.ownNames),
   grants: listMatcher(payees.grants),

@@ -1,0 +1,66 @@
+// Says what one clause of a decision means: by the model in the languages that it has learned, and else by the word lists.
+
+import { perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { outcomeIn } from '../decisions/outcome.ts';
+import { actOf } from '../decisions/refusal.ts';
+import { resultMatchers } from '../decisions/rulings.ts';
+import { verdictFeatures } from './features.ts';
+import { chancesOf, likeliest, type Meaning, meanings } from './model.ts';
+import weights from './weights.json' with { type: 'json' };
+
+export interface Clause extends Span {
+  readonly meaning: Meaning;
+  /** That the meaning is right. */
+  readonly chance: number;
+  /** It may also refuse its matter, or put it off. */
+  readonly mayRefuse: boolean;
+}
+
+const learned: readonly string[] = ['da', 'sv', 'en'];
+const refusals: readonly Meaning[] = ['rejected', 'postponed', 'referred', 'withdrawn'];
+const ofMatter = [
+  ['motion-lost', 'rejected'],
+  ['amendment-carried', 'adopted'],
+] as const;
+/** From this chance of a refusal, an adoption is uncertain. */
+const minRefusal = 0.15;
+/** The chance that is assumed for a meaning from the word lists. */
+const listedChance = 0.8;
+
+export const proposalWords = perLexicon(({ language: { details, results } }) =>
+  listMatcher([...details.motions, ...results.amendments]),
+);
+
+export function clauseAt({ start, end }: Span, segmented: Segmented): Clause {
+  const { layout, folded, lexicon } = segmented;
+  if (!learned.includes(lexicon.language.code)) return listedClause({ start, end }, segmented);
+  const chances = chancesOf(verdictFeatures(sliceOf(layout.text, { start, end }), lexicon), weights);
+  // Only a clause that names a proposal can settle one.
+  const namesNone = !hasPhrase(proposalWords(lexicon), sliceOf(folded, { start, end }));
+  for (const [from, to] of namesNone ? ofMatter : []) {
+    const [moved = 0] = chances.splice(meanings.indexOf(from), 1, 0);
+    chances[meanings.indexOf(to)] = moved + (chances[meanings.indexOf(to)] ?? 0);
+  }
+  const meaning = likeliest(chances);
+  const chanceOf = (group: readonly Meaning[]): number =>
+    group.reduce((sum, each) => sum + (chances[meanings.indexOf(each)] ?? 0), 0);
+  const chance = chanceOf(meaning.startsWith('adopted') ? ['adopted', 'adopted-amended'] : [meaning]);
+  return { start, end, meaning, chance, mayRefuse: chanceOf(refusals) >= minRefusal };
+}
+
+export function listedClause({ start, end }: Span, segmented: Segmented): Clause {
+  return { start, end, meaning: listedMeaning({ start, end }, segmented), chance: listedChance, mayRefuse: false };
+}
+
+function listedMeaning(span: Span, segmented: Segmented): Meaning {
+  const { folded, lexicon } = segmented;
+  const words = sliceOf(folded, span);
+  const stated = actOf(words, lexicon) === 'refusing' ? 'rejected' : outcomeIn(segmented, [span])?.outcome;
+  if (hasPhrase(resultMatchers(lexicon).amendments, words) && (stated === 'rejected' || stated === 'adopted'))
+    return stated === 'rejected' ? 'motion-lost' : 'amendment-carried';
+  const outcome = stated === 'elected' ? 'adopted' : stated === 'returned' ? 'referred' : stated;
+  return meanings.find((each) => each === outcome) ?? 'none';
+}

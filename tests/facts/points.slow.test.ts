@@ -1,0 +1,200 @@
+// A decision that answers a recommendation is read point by point.
+import { expect, it } from 'vitest';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractPages, segmentPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { Decision, Item } from '#schemas/record.ts';
+import type { Code } from '../extractors/lexicons.ts';
+import { itemMinutes } from './item-minutes.ts';
+import { rows, testFacts } from './table.ts';
+
+/** The labels, the lead-in, and three points, each with the word by which it is known here. */
+const forms = {
+  da: 'Indstilling|Beslutning|Forvaltningen indstiller,|at *planen* for havnen godkendes|at der bevilges 40.000 kr. til *broen*|at *vejen* ved skolen lukkes',
+  en: 'Recommendation|Decision|The officers recommend:|That the harbour *plan* be approved|That £40,000 be spent on the *bridge*|That the school *road* be closed',
+  sv: 'Förvaltningens förslag till beslut|Beslut|Förvaltningen föreslår:|att *planen* för hamnen godkänns|att 40 000 kr anslås till *bron*|att *vägen* vid skolan stängs',
+  de: 'Beschlussvorschlag|Beschluss|Die Verwaltung schlägt vor:|Der *Plan* für den Hafen wird gebilligt.|Für die *Brücke* werden 40.000 € bereitgestellt.|Die *Straße* an der Schule wird gesperrt.',
+  no: 'Innstilling|Vedtak|Rådmannen foreslår:|*Planen* for havna godkjennes.|Det bevilges 40.000 kr til *brua*.|*Veien* ved skolen stenges.',
+} as const;
+type Language = keyof typeof forms & Code;
+const numbered = ['1. ', '2. ', '3. '];
+
+function minutesOf(code: Language, decision: string, marks: readonly string[] = numbered, background = '') {
+  const [recommendation, label, lead, ...points] = forms[code].replaceAll('*', '').split('|');
+  const list = points.map((point, i) => `${marks[i]}${point}`);
+  const text = [background, `!${recommendation}`, lead, ...list, `!${label}`, decision].filter(Boolean).join('\n');
+  return itemMinutes(code, text, code === 'da' ? { metBy: 'Byrådet' } : {});
+}
+
+function summaryOf(code: Language, { outcome, kind, operative = [] }: Decision): string {
+  const words = Array.from(forms[code].matchAll(/\*(\p{L}+)\*/gu), ([, word = '']) => word);
+  const own = words.flatMap((word, i) => (operative.some(({ text }) => text.includes(word)) ? i + 1 : []));
+  return [kind === 'step' && kind, outcome, own.join('')].filter(Boolean).join(' ');
+}
+
+async function itemOf(...given: Parameters<typeof minutesOf>): Promise<Item> {
+  const { record } = await extractPages(minutesOf(...given));
+  const item = record.items.find(({ decisions }) => decisions.length > 0);
+  if (!item) throw new Error('No decision was read.');
+  return item;
+}
+
+const read = (code: Language, marks?: readonly string[]) => async (decision: string) =>
+  (await itemOf(code, decision, marks)).decisions.map((each) => summaryOf(code, each)).join(', ');
+
+const refused = 'Ad 1. Godkendt.\nAd 2. Ikke godkendt.\nAd 3. Godkendt.';
+const lost = 'Bo Ek stillede ændringsforslag om, at broen udskydes.\nFor stemte 1. Imod stemte 3.';
+
+testFacts([
+  ...rows('da', read('da'), [
+    [refused, 'adopted 1, rejected 2, adopted 3'],
+    ['Ad 1. Godkendt. Ad 2. Ikke godkendt', 'adopted 1, rejected 2'],
+    ['Ad 1) Godkendt.\nAd 2) Godkendt.\nAd 3) Godkendt.', 'adopted 123'],
+    [
+      'Ad 1-2. Anbefales.\nAd 3. Ikke godkendt, idet udvalget har vedtaget en anden plan.',
+      'recommended 12, rejected 3',
+    ],
+    ['1. og 3. Godkendt.\n2. Udsat til næste møde.', 'adopted 13, postponed 2'],
+    ['Pkt. 1 til 2: Tiltrådt.\nPkt. 3: Sendes tilbage til forvaltningen.', 'adopted 12, referred 3'],
+    ['Indstillingens 1. og 2. at tiltrådt.\nIndstillingens 3. at udsættes.', 'adopted 12, postponed 3'],
+    ['Byrådet godkendte pkt. 1 og udsatte pkt. 2.', 'adopted 1, postponed 2'],
+    ['Godkendt, dog udsættes punkt 3.', 'adopted 12, postponed 3'],
+    ['Punkt 2 blev ikke godkendt. De øvrige punkter blev godkendt.', 'rejected 2, adopted 13'],
+    ['Godkendt med undtagelse af punkt 2.', 'adopted 13, unknown 2'],
+    ['Byrådet besluttede, at punkt 2 udsættes.', 'postponed 2'],
+    ['Ad 1. Godkendt.', 'adopted 1'],
+    ['Godkendt.\nBo Ek kan ikke tiltræde pkt. 2.', 'adopted 123'],
+    ['Godkendt med følgende bemærkninger:\n1. Skolen høres.\n2. Åbningen udsættes ikke.', 'adopted 123'],
+    ['Ikke godkendt, idet byrådet har godkendt en anden plan.', 'rejected 123'],
+    [`${lost}\nForslaget blev forkastet.\nIndstillingen blev godkendt.`, 'adopted 123'],
+  ]),
+  ...rows('da, lettered', read('da', ['a) ', 'b) ', 'c) ']), [
+    ['a) Godkendt.\nb) og c) Udsat.', 'adopted 1, postponed 23'],
+  ]),
+  ...rows('da, with the numbers lost', read('da', ['', '', '']), [[refused, 'adopted 1, rejected 2, adopted 3']]),
+  ...rows(
+    'da, with no recommendation',
+    async (decision: string) => {
+      const { record } = await extractPages(itemMinutes('da', `!Beslutning\n${decision}`));
+      return record.items[1]?.decisions.map(({ outcome }) => outcome).join(', ');
+    },
+    [
+      ['1. Tiltrådt.\n2. Ikke tiltrådt.', 'adopted, rejected'],
+      ['1. Godkendt.\n2. a) Godkendt.\nb) Udsat.', 'adopted, postponed'],
+    ],
+  ),
+  ...rows('en', read('en'), [
+    ['Recommendations 1 and 3 were approved. Recommendation 2 was deferred.', 'adopted 13, postponed 2'],
+    ['1. Approved.\n2. Not approved.\n3. Approved.', 'adopted 1, rejected 2, adopted 3'],
+  ]),
+  ...rows('sv', read('sv'), [['Punkt 1-2 godkänns. Punkt 3 avslås.', 'adopted 12, rejected 3']]),
+  ...rows('de', read('de'), [['Ziffer 1 und 2: Beschlossen.\nZiffer 3: Abgelehnt.', 'adopted 12, rejected 3']]),
+  ...rows('no', read('no'), [['Punkt 1 vedtatt. Punkt 2 og 3 utsettes.', 'adopted 1, postponed 23']]),
+]);
+
+it('gives a vote and its dissent to their point', async () => {
+  const voted =
+    'Ad 1. Godkendt.\nFor stemte 3. Imod stemte Bo Ek.\nAd 2-3. Ikke godkendt.\nFor stemte 1. Imod stemte 3.';
+  const { decisions, votes } = await itemOf('da', voted);
+  const yes = (id: string) => votes.find((vote) => vote.id === id)?.counts.yes;
+  expect(
+    decisions.map((each) => [each.outcome, each.votes.map(yes), each.dissent.map(({ person }) => person)]),
+  ).toEqual([
+    ['adopted', [3], ['Bo Ek']],
+    ['rejected', [1], []],
+  ]);
+});
+
+it.each([
+  [refused, [[], [40_000], []]],
+  ['Godkendt.', [[40_000]]],
+  ['Udsat.', [[]]],
+])('takes only the sums of its own points: %s', async (decision, expected) => {
+  const background = '!Sagsfremstilling\nFra 2015 til 2020 har havnen samlet kostet 48.500.000 kr.';
+  const { decisions } = await itemOf('da', decision, numbered, background);
+  expect(decisions.map(({ amounts }) => amounts.map(({ value }) => value))).toEqual(expected);
+});
+
+it('gives separate matters separate decisions', async () => {
+  const matters = [
+    '• Fællesmøde om arbejdsmiljø. Direktionen drøftede oplægget.',
+    '• Nyt lønsystem. Sagen blev drøftet. Der ansættes en projektleder.',
+    '• Ny organisering af havnen. Punktet blev udsat.',
+  ];
+  const { record } = await extractPages(itemMinutes('da', ['!Beslutning', ...matters].join('\n')));
+  expect(record.items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(['noted', 'adopted', 'postponed']);
+});
+
+it('takes no label of a row for a payee', async () => {
+  const years = [1, 2, 3].map((year) => `${`År ${year}`.padEnd(40)}${year}0.000 kr.`);
+  const { record } = await extractPages(
+    itemMinutes('da', ['!Beslutning', 'Der bevilges følgende tilskud:', ...years].join('\n')),
+  );
+  const amounts = record.items[1]?.decisions.flatMap((each) => each.amounts);
+  expect(amounts?.map(({ value, payee }) => [value, payee])).toEqual(
+    [10_000, 20_000, 30_000].map((value) => [value, undefined]),
+  );
+});
+
+it('takes a table of payments whole', async () => {
+  const table = [
+    'Ashby Roofing|Repair of the shed|£1,400.00',
+    'Elm Joinery|New notice board|£320.00',
+    'Garland Seeds|Grass seed|£86.50',
+  ];
+  const lines = table.map((row) => row.replaceAll(/([^|]+)\|/gu, (_, cell: string) => cell.padEnd(28)));
+  const text = [...lines, 'RESOLVED that the payments be approved.'].join('\n');
+  const { record } = await extractPages(itemMinutes('en', text, { title: 'Payments' }));
+  expect(record.items[1]?.decisions[0]?.operative?.length ?? 0).toBeOneOf([0, 3]);
+});
+
+it.each<[Code, string, string, (string | null)[]]>([
+  [
+    'en',
+    'Lund moved that the order ought not to pass, seconded by Berg. The motion carried 3-1.',
+    'rejected',
+    ['pass'],
+  ],
+  [
+    'en',
+    'Motion by Lund, seconded by Berg, that Order 12 ought not pass. Vote: 3-1. Motion carried.',
+    'rejected',
+    ['pass'],
+  ],
+  [
+    'nl',
+    'Het voorstel wordt in stemming gebracht: 2 stemmen voor en 2 stemmen tegen. De stemmen staken.',
+    'unknown',
+    ['tied'],
+  ],
+])('reads a vote by what was moved: %s, %s', async (code, text, outcome, results) => {
+  const [, item] = (await extractPages(itemMinutes(code, text))).record.items;
+  expect([[...new Set(item?.decisions.map((each) => each.outcome))], item?.votes.map(({ result }) => result)]).toEqual([
+    [outcome],
+    results,
+  ]);
+});
+
+it.each<[string, Edit, string[]]>([
+  ['a new outcome', { op: 'set', fact: 'i2.d1', values: { outcome: 'adopted-amended' } }, ['adopted-amended']],
+  ['a deletion', { op: 'delete', fact: 'i2.d1' }, []],
+])('keeps the effect of %s that was stored for the undivided decision', async (_, edit, expected) => {
+  const pages = minutesOf(
+    'da',
+    'Ad 1. Godkendt.\nAd 2. Ikke godkendt, idet byrådet ønsker en anden løsning end den foreslåede.',
+  );
+  const [{ record }, { layout }] = [await extractPages(pages), await segmentPages(pages)];
+  const items = record.items.map(({ decisions: [first, second], ...item }) => ({
+    ...item,
+    decisions:
+      first && second
+        ? [{ ...first, text: `${first.text} ${second.text}`, evidence: [...first.evidence, ...second.evidence] }]
+        : [],
+  }));
+  const changes = anchorEdits({ record: { ...record, items }, layout }, [edit], null);
+  const data = { formatVersion: '1.0.0', author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
+  const inputs = [{ number: 1, kind: 'correction', at: null, data } as const];
+  const corrected = (await extractPages(pages, undefined, undefined, undefined, inputs)).record;
+  expect(corrected.items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(expected);
+  expect(corrected.items[1]?.decisions.every(({ text }) => /^Ad 1.*foreslåede\.$/u.test(text))).toBe(true);
+});

@@ -1,0 +1,77 @@
+// Fits the model of verdicts: a softmax over the meanings of each sentence.
+import { type Meaning, meanings, type Weights } from '#extractors/parse/verdicts/model.ts';
+
+export interface Example {
+  readonly language: string;
+  readonly organisation: string;
+  readonly features: readonly string[];
+  readonly meaning: Meaning;
+}
+
+/** A feature needs so many sentences, which also keeps people's names out of the weights. */
+const minSentences = 3;
+const rounds = 40;
+/** The first step of AdaGrad, and the L1 penalty, which leaves few features with a weight. */
+const [rate, lasso] = [0.4, 0.008];
+/** Each step hides this share of a sentence's features, so that no meaning rests on one of them. */
+const dropout = 0.25;
+/** Smaller weights are left out of the file. */
+const minWeight = 0.15;
+/** Readers look for the rare outcomes, so their sentences count more. */
+const shares: Partial<Record<Meaning, number>> = { rejected: 2, withdrawn: 2, referred: 2, 'motion-lost': 2 };
+
+export function fitVerdicts(examples: readonly Example[]): Weights {
+  const names = Array.from(
+    Map.groupBy(
+      examples.flatMap(({ features }) => features),
+      String,
+    ),
+  )
+    .flatMap(([name, { length }]) => (length >= minSentences ? name : []))
+    .sort();
+  const index = new Map(names.map((name, at) => [name, at * meanings.length]));
+  const rows = examples.map(({ features, meaning }) => ({
+    meaning,
+    row: features.flatMap((name) => index.get(name) ?? []),
+  }));
+  const weights = new Float64Array(names.length * meanings.length);
+  const squares = new Float64Array(weights.length).fill(1);
+  let seed = 1;
+  const random = (): number => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return seed / 2_147_483_647;
+  };
+  for (let count = 0; count < rounds * rows.length; count++) {
+    const { row = [], meaning = 'none' } = rows[Math.floor(random() * rows.length)] ?? {};
+    step(
+      weights,
+      squares,
+      row.filter(() => random() >= dropout),
+      meaning,
+    );
+  }
+  const weightsOf = (column: number): Record<string, number> =>
+    Object.fromEntries(
+      names
+        .map((name, at) => [name, Number((weights[at * meanings.length + column] ?? 0).toFixed(2))] as const)
+        .filter(([, weight]) => Math.abs(weight) >= minWeight),
+    );
+  return Object.fromEntries(meanings.map((each, column) => [each, weightsOf(column)])) as Weights;
+}
+
+/** `row` has the place of each feature's first weight. */
+function step(weights: Float64Array, squares: Float64Array, row: readonly number[], right: Meaning): void {
+  const odds = meanings.map((_, column) => Math.exp(row.reduce((sum, at) => sum + (weights[at + column] ?? 0), 0)));
+  const total = odds.reduce((sum, each) => sum + each, 0);
+  for (const [column, each] of odds.entries()) {
+    const error = (shares[right] ?? 1) * (each / total - Number(meanings[column] === right));
+    for (const first of row) {
+      const at = first + column;
+      const square = (squares[at] ?? 0) + error * error;
+      const size = rate / Math.sqrt(square);
+      const moved = (weights[at] ?? 0) - size * error;
+      squares[at] = square;
+      weights[at] = Math.sign(moved) * Math.max(0, Math.abs(moved) - size * lasso);
+    }
+  }
+}
