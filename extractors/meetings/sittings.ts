@@ -1,4 +1,8 @@
 // Tells another meeting on the same day from a further part of the current one.
+
+import { blanked } from '#extractors/languages/closures/harmless.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
+import { findPhrases } from '#extractors/text/phrases/matcher.ts';
 import { followsMark, isMarkedClosed, isStillClosed } from './closed-parts.ts';
 import {
   datesIn,
@@ -84,11 +88,13 @@ function hourOf(text: RowText, header: Header): string | null {
  */
 function isClosedPart(text: RowText, header: Header, current: Header): boolean {
   if (followsMark(text, header, current)) return true;
-  // The sentence that ends a short meeting may be among these rows, and have the word "closed".
-  const rows = header.rows.filter(
-    (row) => !(isProse(row) && isClosing(row, text.lexicon) && timeIn([row], text.lexicon)),
+  // "The meeting closed at 8.40" may be among the rows of a short meeting's header.
+  const words = foldedText(header.rows);
+  const ends = findPhrases(meetingMatchers(text.lexicon).closed, words).filter(
+    ({ end }) => /^ (?:\p{L}{2,3} )?\d/u.test(words.slice(end, end + 6)) || /\d$/u.test(words.slice(0, end)),
   );
-  if (!saysClosed(text, rows)) return !hasOtherTitle(text, header, current) && isStillClosed(text, header, current);
+  if (!mentions('closedSession', blanked(words, ends), text.lexicon))
+    return !hasOtherTitle(text, header, current) && isStillClosed(text, header, current);
   const attendance = header.rows.findIndex((row) => isAttendance(row, text.lexicon));
   if (!header.opensPage || attendance < 0 || saysClosed(text, header.rows.slice(0, attendance + 1))) return true;
   if ([current, header].some((each) => isMarkedClosed(text, each))) return true;

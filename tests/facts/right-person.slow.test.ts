@@ -220,7 +220,7 @@ testFacts([
   ]),
   ...rows('structure', meetings, [
     [
-      `${parish('ANNUAL PARISH MEETING', '7.00')}\n#1. Charities\nThe trustees gave six grants for fuel during the winter.\n\n#2. Open forum\nA resident asked when the drains would be cleared.\n---\n${parish('ANNUAL PARISH COUNCIL MEETING', '7.30')}\n#24/15 Insurance\nRESOLVED that the policy be renewed.\n\n#24/16 Playground\nRESOLVED that new chains be ordered for the swings.`,
+      `${parish('ANNUAL PARISH MEETING', '7.00')}\n#1. Charities\nThe trustees gave six grants for fuel during the winter.\n\n#2. Open forum\nA resident asked when the drains would be cleared.\n---\n${parish('ANNUAL PARISH COUNCIL MEETING', '7.30')}\n#24/15 Insurance\nRESOLVED that the policy be renewed.\n\n#24/16 Playground\nRESOLVED that new chains be ordered for the swings.\n\nThe meeting closed at 8.40 pm.`,
       ['minutes: 1, 2', 'minutes: 24/15 adopted, 24/16 adopted'],
     ],
     [
