@@ -1,14 +1,16 @@
 // Writes items or passages as Meilisearch documents, with index settings.
 import { settingsByCode } from '#languages/compiled/settings.ts';
-import type { ExportFormat, PassageTarget } from '../format.ts';
+import type { ExportFormat, ExportSettings, PassageTarget } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
 import { type ReplacedGroup, replacedGroups } from '../passages/replacements.ts';
 import { withoutDecisions } from '../search/decision-fields.ts';
 import { type FeedTarget, feedWriter } from '../search/feed.ts';
+import { withStems } from './stems.ts';
+import { wordSettingsOf } from './word-settings.ts';
 
 const catalogueFields = [
-  ...['organizationName', 'bodyName', 'bodyId', 'bodyIds', 'superseded', 'dateNumber'],
+  ...['organizationName', 'bodyName', 'bodyId', 'bodyIds', 'superseded', 'dateNumber', 'attendees'],
   ...Object.keys(withoutDecisions),
 ];
 
@@ -29,6 +31,7 @@ export const settings = {
     'movers',
     'voters',
     'payees',
+    'stems',
   ],
   filterableAttributes: [
     'document',
@@ -69,6 +72,7 @@ export const passageSettings = {
     'organization',
     'bodyName',
     'organizationName',
+    'stems',
   ],
   filterableAttributes: [
     ...[
@@ -111,23 +115,28 @@ export const meilisearch: ExportFormat = {
   summary: 'Meilisearch documents, one per item, with index settings',
   publicByDefault: true,
   isSearchFeed: true,
-  async open(folder) {
-    await putSettings(folder, settings);
+  async open(folder, given) {
+    await putSettings(folder, settings, given);
     return feedWriter(meilisearchTarget(folder));
   },
   openPassages,
 };
 
-async function putSettings(folder: OutFolder, chosen: object): Promise<void> {
-  await folder.put('settings.json', `${JSON.stringify(chosen, null, 2)}\n`);
+async function putSettings(
+  folder: OutFolder,
+  chosen: object,
+  { catalogue, publicStore }: ExportSettings,
+): Promise<void> {
+  const words = catalogue && (await wordSettingsOf(await catalogue(), publicStore !== undefined));
+  await folder.put('settings.json', `${JSON.stringify({ ...chosen, ...words }, null, 2)}\n`);
   await folder.put('localized-attributes.json', `${JSON.stringify(localizedAttributes, null, 2)}\n`);
 }
 
-async function openPassages(folder: OutFolder): Promise<PassageTarget> {
-  await putSettings(folder, passageSettings);
+async function openPassages(folder: OutFolder, given: ExportSettings): Promise<PassageTarget> {
+  await putSettings(folder, passageSettings, given);
   const documents = openParts(folder, 'documents', 'ndjson');
   return {
-    index: (passage) => documents.write(`${JSON.stringify(passage)}\n`),
+    index: (passage) => documents.write(`${JSON.stringify(withStems(passage))}\n`),
     async finish(replaced) {
       await documents.finish();
       const filters = replacedGroups(replaced).map((group) => `${JSON.stringify(replacedFilter(group))}\n`);
@@ -147,7 +156,7 @@ function meilisearchTarget(folder: OutFolder): FeedTarget {
   const documents = openParts(folder, 'documents', 'ndjson');
   const gone: string[] = [];
   return {
-    index: (document) => documents.write(`${JSON.stringify(document)}\n`),
+    index: (document) => documents.write(`${JSON.stringify(withStems(document))}\n`),
     delete: async (id) => void gone.push(id),
     async finish() {
       await documents.finish();

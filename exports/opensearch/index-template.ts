@@ -28,6 +28,7 @@ const catalogueFields = {
   bodyIds: keyword,
   superseded: { type: 'boolean' },
   dateNumber: number,
+  attendees: name,
 } as const satisfies Record<keyof CatalogueFields, object>;
 
 /** Likewise. */

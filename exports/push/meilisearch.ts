@@ -12,8 +12,10 @@ import * as z from 'zod';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { describeNetworkError } from '#pipeline/system/network-errors.ts';
 import { localizedAttributes, passageSettings, replacedFilter, settings } from '../meilisearch/meilisearch.ts';
+import { withStems } from '../meilisearch/stems.ts';
+import { wordSettingsOf } from '../meilisearch/word-settings.ts';
 import { pushLimits } from './limits.ts';
-import { mergedSettings } from './meilisearch-settings.ts';
+import { mergedSettings, missingWordSettings } from './meilisearch-settings.ts';
 import type { Attempt, RequestFailure } from './retry.ts';
 import type { IndexAddress, PassageIndex, SearchIndex } from './search-index.ts';
 
@@ -106,6 +108,13 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
       if (current.localizedAttributes === null)
         await complete(() => index.updateLocalizedAttributes(localizedAttributes));
     },
+    async adapt(catalogue, isPublic) {
+      const missing = missingWordSettings(
+        await call(() => index.getSettings()),
+        await wordSettingsOf(catalogue, isPublic),
+      );
+      if (Object.keys(missing).length > 0) await complete(() => index.updateSettings(missing));
+    },
     async drop() {
       const info = await call(() => index.getRawInfo().catch(nullIfMissing));
       if (info === null) return;
@@ -117,7 +126,7 @@ export function openIndex({ url, index: name, environment, passages }: IndexAddr
       await write(stateId, { state: { identity }, savedAt: Date.now() });
       await complete(() => index.deleteAllDocuments());
     },
-    encode: (document) => `${JSON.stringify(document)}\n`,
+    encode: (document) => `${JSON.stringify(withStems(document))}\n`,
     async send({ upserts, deletions }) {
       const tasks: EnqueuedTask[] = [];
       if (deletions.length > 0) tasks.push(await call(() => index.deleteDocuments([...deletions])));

@@ -73,7 +73,8 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
   const signal = order.signal ?? new AbortController().signal;
   const catalogue = exportCatalogue({ store, catalogue: order.catalogue, publicStore, onlyCleared, signal });
-  const placements = await readPlacements(await catalogue.update(), publicStore, order);
+  const file = await catalogue.update();
+  const placements = await readPlacements(file, publicStore, order);
   const [sent, digests] = [sentPlacements(store, state.identity), digestsOf(placements)];
   const isMoved = nameOf(digests) !== state.placements;
   const before = isMoved ? await sent.read(state.placements) : digests;
@@ -81,6 +82,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const moved = new Map([...placements].filter(([id]) => !changed.has(id) && before.get(id) !== digests.get(id)));
   const cursor = changes.at(-1)?.cursor ?? state.cursor;
   const toSend = [...changes, ...Array.from(moved, ([id, placement]) => resending(id, placement, cursor))];
+  if (toSend.length > 0) await index.adapt?.(file, onlyPublic);
   const tally = newTally(state);
   let saved = state;
   const save = async (more: Partial<PushState>): Promise<void> => {

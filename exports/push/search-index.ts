@@ -46,6 +46,8 @@ export interface SearchIndex {
   count(): Promise<number>;
   /** Adds the fields of this release, and keeps the administrator's settings. `earlier` last configured the index. */
   configure(earlier?: string): Promise<void>;
+  /** Adds the settings that depend on the archive, before documents are sent. `catalogue` is the file of the audience. */
+  adapt?(catalogue: string, isPublic: boolean): Promise<void>;
   /** Leaves no document and no state, but keeps what a search team has added. */
   drop(): Promise<void>;
   encode(document: FeedDocument): string;

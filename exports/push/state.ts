@@ -9,7 +9,7 @@ import type { SearchIndex } from './search-index.ts';
 const formats = { items: 1, passages: 2 } as const;
 
 /** Raised whenever search documents get other fields or values. */
-const fieldsVersion = 3;
+const fieldsVersion = 4;
 
 const pushState = z.object({
   format: z.literal([formats.items, formats.passages]),

@@ -24,6 +24,8 @@ export interface CatalogueFields {
   readonly superseded: boolean;
   /** 20240305 for 5 March 2024. */
   readonly dateNumber: number | null;
+  /** Those who were at the meeting, for all or part of it, each in one spelling. */
+  readonly attendees: readonly string[];
 }
 
 /** Only a linked paper or an extract has the two lists. Its meeting's heading then takes the place of what it prints. */
@@ -174,6 +176,7 @@ export function meetingFields(record: MinutesRecord, linked?: FeedMeeting): Meet
     bodyIds: linked?.bodyIds ?? [],
     superseded: linked?.superseded ?? false,
     dateNumber: linked?.dateNumber ?? null,
+    attendees: linked?.attendees ?? [],
   };
 }
 

@@ -53,15 +53,24 @@ interface Row extends Pick<FeedMeeting, 'date' | 'body' | 'organization'> {
   readonly bodyId: string | null;
   /** JSON */
   readonly bodyIds: string;
+  /** JSON */
+  readonly attendees: string;
   readonly preferred: number;
   readonly mainItems: number;
   readonly items: number;
 }
 
+const present = "('present', 'partial', 'remote')";
+
 const documentsSql = `SELECT m.id, d.kind, d.version, m.date, m.body, m.organization, m.preferred,
     b.name AS bodyName, b.id AS bodyId,
     iif(b.id IS NULL, (SELECT min(organization) FROM bodies WHERE scope = m.scope), b.organization) AS organizationName,
     (SELECT json_group_array(body_id ORDER BY position) FROM meeting_bodies WHERE meeting = m.id) AS bodyIds,
+    (SELECT json_group_array(name ORDER BY name) FROM (
+      SELECT coalesce(p.name, a.name) AS name FROM attendance a LEFT JOIN people p ON p.id = a.person
+        WHERE a.meeting = m.id AND a.status IN ${present}
+      UNION SELECT p.name FROM implied_attendance a JOIN people p ON p.id = a.person
+        WHERE a.meeting = m.id AND a.status IN ${present})) AS attendees,
     (SELECT count(*) FROM items WHERE meeting = m.id AND level = 1) AS mainItems,
     coalesce(d.withheld_items, 0) + (SELECT count(*) FROM items WHERE meeting = m.id) AS items
   FROM meetings m JOIN documents d USING (id) LEFT JOIN bodies b ON b.id = m.body_id ORDER BY m.id`;
@@ -131,6 +140,7 @@ function catalogueFields(own: Row, main: Row): CatalogueFields {
     bodyIds: JSON.parse(bodyIds),
     superseded: own.preferred === 0,
     dateNumber: date === null ? null : Number(date.replaceAll('-', '')),
+    attendees: JSON.parse(main.attendees),
   };
 }
 

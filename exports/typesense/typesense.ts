@@ -15,6 +15,7 @@ const words = (name: Field, type = 'string') => ({ name, type, optional: true })
 const catalogueFields = [
   ...(['organizationName', 'bodyName', 'bodyId'] as const).map((name) => value(name)),
   value('bodyIds', 'string[]'),
+  value('attendees', 'string[]'),
   value('superseded', 'bool'),
   value('dateNumber', 'int32'),
   ...(['kindOutcomes', 'topics', 'topicOutcomes', 'payees', 'payeeIds', 'currencies'] as const).map((name) =>

@@ -156,7 +156,7 @@ describe('feeds for Meilisearch and Typesense', () => {
 
   it('name only fields that the documents have', () => {
     const { searchableAttributes, filterableAttributes, sortableAttributes } = settings;
-    expect(fields).toEqual(
+    expect([...fields, 'stems']).toEqual(
       expect.arrayContaining([...searchableAttributes, ...filterableAttributes, ...sortableAttributes]),
     );
     expect(fields.filter((name) => name !== 'id').sort()).toEqual(

@@ -95,6 +95,28 @@ describe.each(['opensearch', 'meilisearch'] as const)('%s', (engine) => {
     expect(await search()).toHaveLength(1);
   });
 
+  it.runIf(engine === 'meilisearch')('finds other forms of a word, and only the case that has a number', async () => {
+    const titles = [
+      'Nye bofællesskaber',
+      'Salg af seniorbofællesskabet',
+      'Køb af grund ved Nord-Syd.',
+      'Støtte til hallen',
+    ];
+    const items = titles.map((title, at) => item(`i${at + 1}`, title, { caseNumber: `00.01.00-A00-${at + 1}-24` }));
+    await pushChanges(
+      await order(await storeOf([inventedRecord('dansk', { ...plain, language: 'da', items })]), 'words'),
+    );
+    const found = async (query: string) => {
+      const { hits } = await callEngine('GET', `${url}/indexes/words/search?q=${encodeURIComponent(query)}`);
+      return hits.map((hit: { item: string }) => hit.item).sort();
+    };
+    expect(await found('bofællesskab ')).toEqual(['i1', 'i2']);
+    expect(await found('00.01.00-A00-3-24')).toEqual(['i3']);
+    expect(await found('Hvad blev der besluttet om hal i byen?')).toEqual(['i4']);
+    for (const query of ['syd ', 'nord-syd ', '"af grund"']) expect(await found(query)).toEqual(['i3']);
+    expect(await found('støte til hallen')).toEqual(['i4']);
+  });
+
   it('splits a batch that a proxy finds too large, and names an item that never fits', async () => {
     const store = await storeOf([inventedRecord('a'), inventedRecord('b')]);
     let maxItems = 0;

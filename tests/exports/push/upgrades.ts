@@ -97,7 +97,7 @@ export function upgradeTests(
         filterableAttributes: expect.arrayContaining([...ownSettings.filterableAttributes, 'payees']),
         sortableAttributes: expect.arrayContaining([...ownSettings.sortableAttributes, 'expenditure']),
       });
-    await expectKept(['text', 'keywords', 'title', 'payees']);
+    await expectKept(['text', 'keywords', 'title', 'payees', 'stems']);
     expect(
       (await callEngine('GET', `${url}/indexes/tuned/search?filter=kindOutcomes=business.adopted-amended`)).hits,
     ).not.toEqual([]);
