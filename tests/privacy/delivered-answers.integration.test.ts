@@ -30,7 +30,7 @@ it('does not let a key that may only upload call a file public, or change an ans
 it('gives the files of an upload an open answer only once all its metadata is valid', async () => {
   const site = await openSite({ redis: null });
   onTestFinished(site.close);
-  const key = site.key('admin');
+  const key = site.key('write', 'review');
   const upload = async (metadata: string) => {
     const body = form({ 'a.pdf': pdf });
     body.append('metadata', metadata);

@@ -50,6 +50,7 @@ const grants: readonly (readonly Scope[])[] = [
   ['write'],
   ['read', 'write'],
   ['review'],
+  ['write', 'review'],
   ['public'],
   ['events'],
   ['metrics'],
