@@ -4,7 +4,7 @@
 import path from 'node:path';
 import { readRevision, revise } from '#pipeline/store/objects/revisions.ts';
 import { s3AddressOf, withoutBucket } from '#pipeline/store/objects/s3/address.ts';
-import { bucketExists, listObjects } from '#pipeline/store/objects/s3/bucket.ts';
+import { bucketExists, listObjects, removeObject } from '#pipeline/store/objects/s3/bucket.ts';
 import { withoutUnusedPath } from '#pipeline/store/objects/s3/endpoint.ts';
 import { openRequests } from '#pipeline/store/objects/s3/requests.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
@@ -13,6 +13,7 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { digestOf } from '../site/version.ts';
 import { type Destination, type OutputNotes, outputNotes } from './destination.ts';
 import { refuseWider } from './earlier-export.ts';
+import { cacheControl, deleteOldVersions } from './old-versions.ts';
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
@@ -67,15 +68,15 @@ export async function openBucket(store: Store, address: string, options: BucketO
       return new Map(objects.map(({ key, size }) => [key.slice(prefix.length), size]));
     },
     async put(name, content) {
-      // A cache must ask again, or it would go on showing what was withdrawn.
-      const headers = { 'Content-Type': contentTypeOf(name), 'Cache-Control': 'no-cache' };
+      const headers = { 'Content-Type': contentTypeOf(name), 'Cache-Control': cacheControl };
       await attempt(`Sending ${name}`, () =>
         typeof content === 'string'
           ? client.fPutObject(bucket, prefix + name, content, headers)
           : client.putObject(bucket, prefix + name, Buffer.from(content), content.length, headers),
       );
     },
-    remove: (name) => attempt(`Deleting ${name}`, () => client.removeObject(bucket, prefix + name)),
+    remove: (name) => removeObject(requests, bucket, prefix + name),
+    deleteOldVersions: (order) => deleteOldVersions(requests, { bucket, prefix }, order),
     readNotes: () => readNotes(store, address),
     saveNotes: (notes) => revise(store, notesOf(address), outputNotes, () => notes),
     async requireAudience(audience) {

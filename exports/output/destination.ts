@@ -27,12 +27,23 @@ export const outputNotes = z.object({
   onlyCleared: z.boolean().default(false),
   /** The number of a dataset's last file in `changes/`. */
   lastChange: z.int().optional(),
+  /** The last run has ended by deleting the old versions that a bucket may keep. */
+  hasNoOldVersions: z.boolean().optional(),
   files: z.record(z.string(), z.union([sentFile, formerFile])),
 });
 export type OutputNotes = z.infer<typeof outputNotes>;
 
 /** What an output may show. */
 export type Audience = Pick<OutputNotes, 'public' | 'onlyCleared'>;
+
+export interface VersionOrder {
+  /** Any file that is there now. */
+  readonly current: string | undefined;
+  /** If given, no other files can have old versions. */
+  readonly touched: readonly string[] | undefined;
+  isOwn(name: string): boolean;
+  readonly signal: AbortSignal;
+}
 
 /** Names are paths below it, with `/` between folders. */
 export interface Destination {
@@ -43,6 +54,8 @@ export interface Destination {
   put(name: string, content: Uint8Array | string): Promise<void>;
   /** Removing what is not there is fine. */
   remove(name: string): Promise<void>;
+  /** Only for a place that may keep what was replaced or removed. */
+  deleteOldVersions?(order: VersionOrder): Promise<void>;
   /** Undefined if nothing has been written there. */
   readNotes(): Promise<OutputNotes | undefined>;
   saveNotes(notes: OutputNotes): Promise<void>;

@@ -75,8 +75,8 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
 
   // What is withdrawn goes even if another file is in the way.
   const due = files.filter((file) => !isForeign(file) && (differs(file) || (isAnyDue && !file.key)));
-  const save = (entries: Iterable<readonly [string, SentFile]>): Promise<void> =>
-    destination.saveNotes({ formatVersion: 2, ...describe(), files: Object.fromEntries(entries) });
+  const save = (entries: Iterable<readonly [string, SentFile]>, hasNoOldVersions?: boolean): Promise<void> =>
+    destination.saveNotes({ formatVersion: 2, ...describe(), hasNoOldVersions, files: Object.fromEntries(entries) });
   const touched = [...deleted, ...due.map(({ name }) => name)];
   if (isAnyDue)
     await save([...sent, ...touched.map((name) => [name, { ...sent.get(name), isPending: true }] as const)]);
@@ -96,7 +96,22 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
   // No page links to a file that is not there yet.
   const turns = Map.groupBy(due, ({ name, rank = 0 }) => 2 * rank + Number(sizes.has(name)));
   for (const [, turn] of [...turns].sort(([one], [other]) => one - other)) await each(turn, signal, write);
-  if (isAnyDue) await save(sent);
+  if (destination.deleteOldVersions && (isAnyDue || !earlier?.hasNoOldVersions)) {
+    const removed = new Set(deleted);
+    try {
+      await destination.deleteOldVersions({
+        current: sent.keys().next().value,
+        touched: earlier?.hasNoOldVersions ? [...deleted, ...written] : undefined,
+        // Earlier releases left the versions of files that the notes no longer name.
+        isOwn: (name) => sent.has(name) || removed.has(name) || (!sizes.has(name) && !!order.isOwn?.(name)),
+        signal,
+      });
+    } catch (error) {
+      await save([...sent, ...deleted.map((name) => [name, { isPending: true }] as const)]);
+      throw error;
+    }
+    await save(sent, true);
+  } else if (isAnyDue) await save(sent);
   if (foreign) throw inTheWay(destination, foreign);
   return { written: written.length, unchanged: files.length - written.length, deleted: deleted.length };
 }
@@ -108,7 +123,7 @@ const inTheWay = ({ address }: Destination, { name }: OutputFile): MinutebookErr
   );
 
 /** After a failure it starts no more, and waits for those under way. */
-async function each<Value>(
+export async function each<Value>(
   values: readonly Value[],
   signal: AbortSignal,
   work: (value: Value) => Promise<void>,

@@ -74,16 +74,17 @@ async function filesOf(own: Event, session: Session): Promise<SystemFile[]> {
     const facts = { name, kind, stamp, isDraft: /draft/i.test(status), isHidden } as const;
     const byPage = page && new URL(kind === 'agenda' ? `${page.href}&M=A` : page);
     const held = [stated, byPage].find((each) => each && session.holds(each)) ?? undefined;
-    const isDue = kind === 'agenda' ? session.context.papers : own.EventDate <= today();
-    const needsPage = page && isWanted && isDue && !isHidden && !(stated && (await session.mayRequest(stated)));
+    const isDue = isWanted && (kind === 'agenda' ? session.context.papers : own.EventDate <= today());
+    const needsPage =
+      page && (isDue || (held && held === byPage)) && !isHidden && !(stated && (await session.mayRequest(stated)));
     if (needsPage) links ??= linksAt(page, session);
     const found = needsPage ? await links : [];
     const link = found?.find((url) => /View\.ashx$/i.test(url.pathname) && url.searchParams.get('M') === name[0]);
     const url = link ?? stated;
     if (url) files.push({ ...facts, url, address: held ?? (link && byPage) ?? url });
     // A page that still links other files has lost this one. One that links none may be an error page.
-    else if (held && (!needsPage || found?.some(({ pathname }) => /View\.ashx$/i.test(pathname))))
-      files.push({ ...facts, url: held, isHidden: isHidden || !!needsPage });
+    else if (held && (isHidden || found?.some(({ pathname }) => /View\.ashx$/i.test(pathname))))
+      files.push({ ...facts, url: held, isHidden: true });
   }
   return files;
 }

@@ -70,7 +70,7 @@ function statusOf({ attendance, roledescription }: z.output<typeof attendee>): s
 /** Empty if no open item has minutes. It depends on the reply alone, because its bytes decide the document's id. */
 function documentOf(body: string, own: Meeting): string {
   const open = own.agendaitems.filter((each) => !isClosed(each) && each.isminutepublished !== false);
-  if (open.every((each) => !each.minutesnonemptyhtmlbody)) return '';
+  if (isClosed(own) || !own.minutepublished || open.every((each) => !each.minutesnonemptyhtmlbody)) return '';
   const title = `Minutes | ${body}`;
   const people = Map.groupBy(own.attendees, statusOf);
   const nameOf = ({ name, roledescription: role }: z.output<typeof attendee>): string =>
@@ -105,18 +105,26 @@ const attachmentsOf = (root: URL, own: Meeting): SystemFile[] =>
 async function meetingOf(root: URL, listed: Listed, hasService: boolean, session: Session): Promise<SystemMeeting> {
   const address = pageOf(root, listed);
   const minutes = { address, url: address, name: 'Minutes', kind: 'minutes' } as const;
-  const withdrawn = session.holds(address) ? [{ ...minutes, isHidden: true }] : [];
+  const isHeld = session.holds(address);
+  const withdrawn = isHeld ? [{ ...minutes, isHidden: true }] : [];
   const facts = { day: listed.day, body: listed.body, title: listed.body };
   if (listed.isCancelled) return { ...facts, files: withdrawn };
-  if (!session.wants(facts)) return { ...facts, files: [minutes] };
   const url = serviceAt(root, `GetMeeting?lMeetingId=${listed.id}`);
+  const content: SystemFile['content'] = async () => {
+    const text = documentOf(listed.body, (await session.xml(url, details)).meeting);
+    if (text) return { extension: 'html', text };
+    throw new DownloadError('not_found', 'ModernGov no longer shows these minutes.', { status: 410 });
+  };
+  // The filters leave it out, but a document that was made of it earlier is still compared.
+  if (!session.wants(facts) && !isHeld) return { ...facts, files: [{ ...minutes, url, content }] };
   const own = hasService ? (await session.xml(url, details)).meeting : undefined;
   const wantsPapers = session.wantsAttachments(facts);
   const attachments = own && wantsPapers ? attachmentsOf(root, own) : [];
   if (own && isClosed(own)) return { ...facts, isHidden: true, files: [minutes, ...attachments] };
   if (own && !own.minutepublished && !wantsPapers) return { ...facts, files: withdrawn };
   const page = await readMeetingPage(address, session).catch((error: unknown) => {
-    if (!own || !(error instanceof DownloadError) || error.code === 'unavailable') throw error;
+    // Printed minutes that are held must not give way to their text because a page fails.
+    if (!own || isHeld || !(error instanceof DownloadError) || error.code === 'unavailable') throw error;
   });
   const papers = page?.papers.filter(({ kind }) => wantsPapers && (!own || kind === 'agenda')) ?? [];
   const withFiles = (files: readonly SystemFile[]): SystemMeeting => ({
@@ -128,10 +136,6 @@ async function meetingOf(root: URL, listed: Listed, hasService: boolean, session
   const text = own ? documentOf(listed.body, own) : '';
   if (page?.printed && (!text || (await session.mayRequest(page.printed.url))))
     return withFiles([{ ...minutes, ...page.printed }]);
-  const content: SystemFile['content'] = async () => ({
-    extension: 'html',
-    text: documentOf(listed.body, (await session.xml(url, details)).meeting),
-  });
   if (text) return withFiles([{ ...minutes, url, stamp: text, content }]);
   if (own?.agendaitems.some(isClosed)) return withFiles([{ ...minutes, isHidden: true }]);
   session.doubt(address, 'This meeting has minutes, but neither a printed file nor the web service gives them.');

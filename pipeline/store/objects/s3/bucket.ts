@@ -54,6 +54,17 @@ export async function bucketExists(requests: S3Requests, bucket: string, prefix:
   }
 }
 
+/** Deleting what is not there is fine, although Google Cloud Storage answers 404. */
+export const removeObject = (requests: S3Requests, bucket: string, key: string, versionId?: string): Promise<void> =>
+  requests.attempt(`Deleting ${key}`, () =>
+    requests.client.removeObject(bucket, key, versionId ? { versionId } : {}).catch(async (error: unknown) => {
+      const code = errnoOf(error);
+      if (code === 'NoSuchKey' || code === 'NoSuchVersion') return;
+      // A 404 without a code may be a proxy's.
+      if (code !== 'NotFound' || (await listObjects(requests, bucket, key).next()).value?.key === key) throw error;
+    }),
+  );
+
 /** The result of a request for an object, or null if S3 says that it is missing. A proxy's own 404 is an error. */
 export async function unlessMissing<Result>(
   requests: S3Requests,

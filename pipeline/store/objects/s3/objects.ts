@@ -10,7 +10,7 @@ import { type Checksum, checkBytes, checkedPieces, checksumOfKey } from '../chec
 import { inHand, type Spooled, spool } from '../spool.ts';
 import type { Body, ByteRange, StoredObject } from '../store.ts';
 import type { S3Address } from './address.ts';
-import { listObjects, unlessMissing } from './bucket.ts';
+import { listObjects, removeObject, unlessMissing } from './bucket.ts';
 import { openObject, responseHeaders } from './download.ts';
 import { s3Limits } from './limits.ts';
 import type { S3Requests } from './requests.ts';
@@ -128,7 +128,7 @@ export function openObjects(requests: S3Requests, { bucket, prefix }: S3Address)
       for await (const { key, size } of listObjects(requests, bucket, prefix + wanted))
         if (key !== prefix + probeKey) yield { key: key.slice(prefix.length), size };
     },
-    delete: (key) => attempt(`Deleting ${key}`, () => client.removeObject(bucket, prefix + key)),
+    delete: (key) => removeObject(requests, bucket, prefix + key),
   };
 }
 
