@@ -10,7 +10,8 @@ import { wordFormatOf } from '#pipeline/readers/formats/office/word-format.ts';
 import { type Download, isOld, keyOf, type Validators } from './earlier-downloads.ts';
 import type { WebEntry } from './source.ts';
 import { fileNameOf, withoutSecrets } from './web/address.ts';
-import { discard, type WebClient } from './web/client.ts';
+import { discard } from './web/body.ts';
+import type { WebClient } from './web/client.ts';
 import { DownloadError } from './web/failures.ts';
 import { mediaTypeOf, pageInstead, readPage, save, sentNameOf } from './web/responses.ts';
 

@@ -76,7 +76,7 @@ async function fetchBytes(
   signal: AbortSignal,
   report: (bytes: number) => void,
 ): Promise<Buffer> {
-  const { WebClient, bytesOf } = await import('./web/client.ts');
+  const [{ WebClient }, { bytesOf }] = await Promise.all([import('./web/client.ts'), import('./web/body.ts')]);
   const client = new WebClient({ allowPrivateAddresses: true, isOwnFile: true, signal });
   try {
     return await bytesOf(await client.request(url), file.bytes, report);

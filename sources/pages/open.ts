@@ -4,7 +4,7 @@ import { headOf } from '#pipeline/readers/formats/formats.ts';
 import { sourceLimits } from '#pipeline/readers/formats/limits.ts';
 import type { LinkedPage } from '#pipeline/readers/formats/messages.ts';
 import type { WebContext } from '../source.ts';
-import { discard } from '../web/client.ts';
+import { discard } from '../web/body.ts';
 import { mediaTypeOf, readPage, save, sentNameOf } from '../web/responses.ts';
 import { isDocumentName, type Lead } from './leads.ts';
 

@@ -7,7 +7,7 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isWanted } from '../filters.ts';
 import type { Gap, WebContext } from '../source.ts';
 import { withoutSecrets } from '../web/address.ts';
-import { bytesOf } from '../web/client.ts';
+import { bytesOf } from '../web/body.ts';
 import { DownloadError, failureAt } from '../web/failures.ts';
 import { save } from '../web/responses.ts';
 

@@ -6,6 +6,7 @@ import { describeNetworkError } from '#pipeline/system/network-errors.ts';
 import { proxyDispatcher } from '#pipeline/system/proxy.ts';
 import { retryAfter } from '#pipeline/system/retry-after.ts';
 import { decoded, isWebAddress } from './address.ts';
+import { bytesOf, discard, watches } from './body.ts';
 import { DownloadError, statusError } from './failures.ts';
 import { checkBeforeProxy, guardedConnector, type Network, rangeOf, systemNetwork } from './guard.ts';
 import { type Turn, takeTurn } from './hosts.ts';
@@ -44,14 +45,9 @@ const limits = {
   failures: 3,
   waitSeconds: 120,
   silenceSeconds: 60,
-  /** A reply that brings less in `silenceSeconds` is given up. */
-  slowestBytes: 60_000,
   requestSeconds: 3_600,
   robotsBytes: 2 ** 19,
 };
-
-/** For each response, the time that it may take for `slowestBytes`, its site, and the turn that ends with it. */
-const watches = new WeakMap<Response, { readonly milliseconds: number; readonly site: Site; readonly turn: Turn }>();
 
 /** The caller reads or discards each response before its next request. */
 export class WebClient {
@@ -246,7 +242,10 @@ export class WebClient {
       });
       for (const each of response.headers.getSetCookie())
         await this.#cookies.setCookie(each, url.href, { ignoreError: true });
-      watches.set(response, { milliseconds, site, turn });
+      const onStall = (error: DownloadError): void => {
+        if (++site.stalls >= limits.failures) site.outage = error;
+      };
+      watches.set(response, { milliseconds, turn, onStall });
       return response;
     } catch (cause) {
       signal.throwIfAborted();
@@ -273,55 +272,3 @@ function longPause({ host }: URL, seconds: number): DownloadError {
     pauseMinutes,
   });
 }
-
-export async function discard(response: Response): Promise<void> {
-  await response.body?.cancel().catch(() => undefined);
-  watches.get(response)?.turn.end();
-}
-
-/** Decompressed. Rejects with a DownloadError if it breaks off, stalls or only drips. */
-export async function* bodyOf(response: Response): AsyncIterable<Uint8Array> {
-  const reader = response.body?.getReader();
-  if (!reader) return await discard(response);
-  const { milliseconds = 1_000 * limits.silenceSeconds, site, turn } = watches.get(response) ?? {};
-  const cancel = (): Promise<void> => reader.cancel().catch(() => undefined);
-  let [bytes, isStalled] = [0, false];
-  const timer = setTimeout(() => {
-    isStalled = true;
-    void cancel();
-  }, milliseconds);
-  try {
-    for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
-      yield piece.value;
-      bytes += piece.value.length;
-      if (bytes < limits.slowestBytes) continue;
-      bytes = 0;
-      timer.refresh();
-    }
-  } catch {
-    throw brokenOff();
-  } finally {
-    clearTimeout(timer);
-    await cancel();
-    turn?.end();
-  }
-  if (!isStalled) return;
-  const error = new DownloadError('unavailable', 'The site sends too slowly, or has stopped sending.');
-  if (site && ++site.stalls >= limits.failures) site.outage = error;
-  throw error;
-}
-
-/** Stops reading once it has more than `maxBytes`, so a longer result means that the reply is too large. */
-export async function bytesOf(response: Response, maxBytes: number, report?: (bytes: number) => void): Promise<Buffer> {
-  const pieces: Uint8Array[] = [];
-  let size = 0;
-  for await (const piece of bodyOf(response)) {
-    pieces.push(piece);
-    size += piece.length;
-    if (size > maxBytes) break;
-    report?.(size);
-  }
-  return Buffer.concat(pieces);
-}
-
-export const brokenOff = (): DownloadError => new DownloadError('unavailable', 'The download broke off.');

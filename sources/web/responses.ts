@@ -9,7 +9,7 @@ import { type LinkedPage, linkedPage } from '#pipeline/readers/formats/messages.
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { storeFault } from '#pipeline/system/system-errors.ts';
 import { decoded } from './address.ts';
-import { bodyOf, brokenOff, discard } from './client.ts';
+import { bodyOf, brokenOff, discard } from './body.ts';
 import { DownloadError } from './failures.ts';
 
 export const mediaTypeOf = ({ headers }: Response): string =>

@@ -107,6 +107,13 @@ describe('Legistar', () => {
     expect(await list(`${url}/v1/elm/events`)).toMatchObject({ rows: [expect.any(String)], codes: ['unavailable'] });
   });
 
+  it('lists minutes once that two events have', async () => {
+    const { url } = await serve({
+      '/v1/elm/events': ({ origin }) => [event(origin, 1), event(origin, 1, { EventId: 2 })],
+    });
+    expect((await list(`${url}/v1/elm/events`)).rows).toEqual(['2024-03-11 Parks Board minutes']);
+  });
+
   it('says what to give if the API does not know the client', async () => {
     const { url } = await serve({});
     expect((await list(`${url}/v1/elm/events`)).gaps).toMatchObject([

@@ -1,5 +1,6 @@
 // What ModernGov lists and imports, from a stand-in.
 import { expect, it } from 'vitest';
+import { withSchemeOf } from '#sources/systems/moderngov-pages.ts';
 import { everyText } from '../exports/site/publishing.ts';
 import { clerkIn } from '../operations/updates/clerk.ts';
 import { type StandInMeeting, startModernGov } from '../servers/moderngov.ts';
@@ -28,6 +29,21 @@ it.each([
 ])('lists the minutes at %s', async (path, rows) => {
   const { url } = await startModernGov(meetings());
   expect(await list(url + path)).toMatchObject({ rows, codes: [] });
+});
+
+it('takes a committee that has expired under its old name, and none that is deleted', async () => {
+  const committee = (id: number, mark: string) =>
+    `<committee><committeeid>${id}</committeeid><committeetitle>Old Audit</committeetitle><${mark}>True</${mark}></committee>`;
+  const reply = `<committees>${committee(1, 'committeedeleted')}${committee(2, 'committeeexpired')}</committees>`;
+  const { url } = await startModernGov(meetings(), { [`${service}/GetCommittees`]: reply });
+  expect((await list(url + service)).rows).toEqual(['2024-02-05 Old Audit minutes']);
+});
+
+it.each([
+  ['http://a.example/m.pdf', 'https://a.example/m.pdf'],
+  ['http://b.example/m.pdf', 'http://b.example/m.pdf'],
+])('takes the link %s of https://a.example for %s', (link, taken) => {
+  expect(withSchemeOf(new URL('https://a.example'), new URL(link)).href).toBe(taken);
 });
 
 it('asks day first, and only about the meetings that are wanted', async () => {

@@ -1,5 +1,5 @@
 // What each agenda system lists, from invented replies in the shape of the real ones.
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { bodiesOf, isWanted } from '#sources/filters.ts';
 import type { WebContext } from '#sources/source.ts';
 import { bodyInTitle } from '#sources/systems/body-names.ts';
@@ -7,9 +7,9 @@ import { firstAgenda } from '#sources/systems/firstagenda.ts';
 import { portalsOf } from '#sources/systems/portals.ts';
 import { sitePage } from '../servers/council-site.ts';
 import { danishMeetings, startFirstAgenda } from '../servers/firstagenda.ts';
-import { type MockResponse, startMock } from '../servers/mock.ts';
+import { startMock } from '../servers/mock.ts';
 
-import { list, listAt, quick, serve } from './systems.ts';
+import { list, listAt, serve } from './systems.ts';
 
 it.each([
   ['https://elmfield.legistar.com/Calendar.aspx', 'Legistar https://webapi.legistar.com/v1/elmfield/'],
@@ -163,197 +163,6 @@ it.each([
   ['Budget Workshop', undefined],
   ['Joint Council and School Board Meeting', undefined],
 ])('finds the body of "%s"', (title, body) => expect(bodyInTitle(title)).toBe(body));
-
-describe('OParl', () => {
-  const type = (name: string) => `https://schema.oparl.org/1.1/${name}`;
-  const file = (origin: string, name: string, others = {}) => {
-    const id = `${origin}/files/${encodeURIComponent(name)}`;
-    return { id, name, accessUrl: `${id}.pdf`, ...others };
-  };
-  const meeting = (origin: string, day: number, others: object) => ({
-    ...{ id: `${origin}/m/${day}`, type: type('Meeting'), name: 'Rat (öffentlich/nicht öffentlich)' },
-    ...{ start: `2023-06-${day}T19:00:00+02:00`, organization: [`${origin}/rat`], ...others },
-  });
-  const server = (meetings: (url: URL) => MockResponse['body']) =>
-    serve({
-      '/start': ({ origin }) => ({ type: type('System'), body: `${origin}/bodies` }),
-      '/bodies': ({ origin }) => [{ type: type('Body'), name: 'Stadt Ulmenau', meeting: `${origin}/meetings` }],
-      '/rat': () => '{"name": "Rat der\nStadt"}',
-      '/meetings': meetings,
-      '/oparl/system': ({ origin }) => ({ type: type('System'), body: `${origin}/bodies` }),
-    });
-
-  it('judges files by their names, and takes nothing closed or deleted', async () => {
-    const { url } = await server(({ origin, search }) =>
-      search
-        ? {
-            data: [
-              meeting(origin, 13, { name: 'Rat (nicht öffentlich)', resultsProtocol: file(origin, 'Protokoll') }),
-              meeting(origin, 16, { agendaItem: [{ auxiliaryFile: [file(origin, 'TOP 1 Protokollauszug')] }] }),
-              meeting(origin, 14, {
-                resultsProtocol: file(origin, 'Protokoll Eröffnung'),
-                agendaItem: [
-                  { public: false, auxiliaryFile: [file(origin, 'Protokoll TOP 1')] },
-                  { public: true, auxiliaryFile: [file(origin, 'Protokoll TOP 2'), file(origin, 'Letztes Protokoll')] },
-                ],
-              }),
-              { id: `${origin}/m/15`, type: type('Meeting'), deleted: true },
-            ],
-            links: [],
-          }
-        : {
-            data: [
-              meeting(origin, 11, {
-                resultsProtocol: file(origin, 'Anwesenheit (Protokoll)'),
-                verbatimProtocol: file(origin, 'T A G E S O R D N U N G ö'),
-                auxiliaryFile: {
-                  a: file(origin, 'Niederschrift öffentlich'),
-                  b: file(origin, 'Niederschrift nö'),
-                  c: file(origin, 'Niederschrift Word', { masterFile: file(origin, 'Niederschrift öffentlich').id }),
-                },
-              }),
-              meeting(origin, 12, { resultsProtocol: file(origin, 'Protokoll alt', { deleted: true }) }),
-            ],
-            links: { next: `${origin}/meetings?page=2` },
-          },
-    );
-    const { entries, withdrawn, codes } = await list(`${url}/oparl/system`);
-    expect(entries.map(({ name }) => name)).toEqual([
-      '2023-06-14 Protokoll Eröffnung',
-      '2023-06-14 Protokoll TOP 2',
-      '2023-06-11 Niederschrift öffentlich',
-    ]);
-    expect(entries[0]?.supplied).toMatchObject({ organization: 'Stadt Ulmenau', body: 'Rat der Stadt' });
-    expect([withdrawn?.length, codes]).toEqual([4, []]);
-  });
-
-  it('asks for changes in a quick update, and for everything once a meeting is deleted', async () => {
-    let isDeleted = false;
-    const { url, requests } = await server(({ origin }) => ({ data: [meeting(origin, 11, { deleted: isDeleted })] }));
-    expect((await list(`${url}/oparl/system`, { quick })).covers?.({ day: '2024-06-01' })).toBe(false);
-    expect(requests.at(-1)?.url.search).toBe('?modified_since=2024-06-20T00:00:00%2B00:00');
-    isDeleted = true;
-    expect((await list(`${url}/oparl/system`, { quick })).covers?.({ day: '2020-06-01' })).toBe(true);
-  });
-
-  it('keeps what it has when a list runs in a circle', async () => {
-    const { url } = await server(({ origin, href }) => ({
-      data: [meeting(origin, 11, { resultsProtocol: file(origin, 'Protokoll') })],
-      links: { next: href },
-    }));
-    expect(await list(`${url}/oparl/system`)).toMatchObject({
-      rows: [expect.any(String)],
-      codes: ['unexpected_reply'],
-    });
-  });
-
-  it('loses only a part to a closed committee, a closed body, a bad meeting and a page that repeats', async () => {
-    const { url } = await startMock(({ url: { pathname, origin, searchParams } }) => {
-      const held = (day: number, committee: string) =>
-        meeting(origin, day, {
-          organization: [`${origin}/${committee}`],
-          resultsProtocol: file(origin, `Protokoll ${day}`),
-        });
-      const bodies = ['closed', 'meetings'].map((path) => ({
-        type: type('Body'),
-        name: path,
-        meeting: `${origin}/${path}`,
-      }));
-      const body = {
-        '/oparl/system': { type: type('System'), body: `${origin}/bodies` },
-        '/bodies': { data: bodies, links: { next: `${origin}/bodies?page=${Number(searchParams.get('page')) + 1}` } },
-        '/meetings': [held(11, 'closed'), { type: 'Other' }, held(12, 'broken'), held(13, 'rat')],
-        '/rat': { name: 'Rat' },
-      }[pathname];
-      return body ? { body } : { status: { '/closed': 401, '/broken': 500 }[pathname] ?? 404 };
-    });
-    const { entries, gaps } = await list(`${url}/oparl/system`);
-    expect(entries.map(({ day, supplied }) => [day, supplied?.body])).toEqual([
-      ['2023-06-13', 'Rat'],
-      ['2023-06-11', undefined],
-    ]);
-    expect(gaps.map(({ address, code }) => `${address.replace(url, '')} ${code}`)).toEqual([
-      '/bodies?page=1 unexpected_reply',
-      '/closed sign_in',
-      '/meetings unexpected_reply',
-      '/broken unavailable',
-    ]);
-  });
-
-  it('is recognised by its reply at any address', async () => {
-    const { url } = await server(({ origin }) => [meeting(origin, 11, { resultsProtocol: file(origin, 'Protokoll') })]);
-    expect((await list(`${url}/start`)).rows).toEqual(['2023-06-11 Rat der Stadt minutes']);
-  });
-});
-
-it('CivicPlus: gets the other years from the search, and names one that it lacks', async () => {
-  const section = (id: number, name: string, years: number[], shown?: number) =>
-    `<div class="listing" id="cat${id}"><h2><span>&#9658</span>${name}</h2>
-    ${years.map((year) => `<a href="javascript:changeYear(${year}, ${id}, 'a0')">${year}</a>`).join('')}
-    <table><tr class="catAgendaRow"><td><p>Regular Meeting</p>
-    ${['Agenda/_0203Y?html=true', 'Agenda/_0203Y?packet=true', 'Minutes/_0203Y']
-      .map((path) => `<a href="/AgendaCenter/ViewFile/${path.replace('Y', `${shown}-${id}`)}">x</a>`)
-      .join('')}</table></div>`;
-  const { url } = await serve({
-    '/AgendaCenter': () =>
-      `<title>Agenda Center • Elmfield, OR • CivicEngage</title>${section(2, 'City Council', [2022, 2021], 2022)}${section(3, 'Tree Board', [2021, 2020], 2021)}`,
-    '/AgendaCenter/Search/': ({ searchParams }) =>
-      ({
-        '02/01/2022': section(2, 'City Council', [], 2022),
-        '02/01/2021': section(2, 'City Council', [], 2021) + section(3, 'Tree Board', [], 2021),
-      })[searchParams.get('startDate') ?? ''] ?? '<p>None</p>',
-  });
-  const { rows, gaps, leftOut, entries } = await list(`${url}/AgendaCenter`);
-  expect(rows.toSorted()).toEqual([
-    '2021-02-03 City Council minutes',
-    '2021-02-03 Tree Board minutes',
-    '2022-02-03 City Council minutes',
-  ]);
-  expect([leftOut.length, entries[0]?.supplied?.organization]).toEqual([3, 'Elmfield, OR']);
-  expect(gaps).toMatchObject([{ message: expect.stringContaining('2020 for Tree Board') }]);
-  const one = await list(`${url}/AgendaCenter/City-Council-2`);
-  expect([one.rows.length, one.codes]).toEqual([2, []]);
-});
-
-describe('CivicPlus, whose search drops rows', () => {
-  const rowOf = (day: string, id: number) =>
-    `<tr class="catAgendaRow"><td><a href="/AgendaCenter/ViewFile/Minutes/_${day.replaceAll('/', '')}-${id}">x</a>`;
-  const section = (rows: string[]) =>
-    `<div id="cat1"><h2>Council</h2><a href="javascript:changeYear(2021, 1)">2021</a><table>${rows.join('')}</table></div>`;
-  const centre = (days: string[], most: number, shown: string[] = []) =>
-    serve({
-      '/AgendaCenter': () => section(shown.map(rowOf)),
-      '/AgendaCenter/Search/': ({ searchParams }) => {
-        const [start, end] = [searchParams.get('startDate') ?? '', searchParams.get('endDate') ?? ''];
-        return section(days.flatMap((day, id) => (day >= start && day <= end ? rowOf(day, id) : [])).slice(0, most));
-      },
-    });
-
-  it('asks by the month, and in shorter ranges where that gives many', async () => {
-    const days = Array.from({ length: 150 }, (_, at) => `03/${10 + (at % 20)}/2021`);
-    const { url } = await centre([...days, '12/31/2021'], 120);
-    const { entries, codes } = await list(`${url}/AgendaCenter`);
-    expect([entries.length, codes]).toEqual([151, []]);
-  });
-
-  it.each([
-    ['one day may be cut short', Array(130).fill('03/10/2021'), 120, [], /cut its 120 rows/],
-    ['the first page shows more', ['03/10/2021', '03/11/2021'], 1, ['03/10/2021', '03/11/2021'], /lacks .* Council/],
-    ['a row has no day', ['03/10/2021'], 9, ['03/10/2021', '13/45/2021'], /no valid day/],
-  ])('has a gap where %s', async (_, days, most, shown, message) => {
-    const { entries, gaps } = await list(`${(await centre(days, most, shown)).url}/AgendaCenter`);
-    expect([entries.length > 0, gaps]).toMatchObject([
-      true,
-      [{ isGap: true, message: expect.stringMatching(message) }],
-    ]);
-  });
-
-  it('has no gap for a year of which a quick update asks only a part', async () => {
-    const { url } = await centre(['03/10/2021'], 9);
-    const found = await list(`${url}/AgendaCenter`, { quick: { ...quick, meetingsFrom: '2021-07-04' } });
-    expect([found.rows, found.codes]).toEqual([[], []]);
-  });
-});
 
 it("FirstAgenda: takes one meeting from that meeting's link", async () => {
   const { council, culture } = danishMeetings();

@@ -3,7 +3,8 @@ import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { isSilent } from '#operations/updates/silence.ts';
 import { readSourceSheet } from '#operations/updates/source-sheet.ts';
-import { bytesOf, WebClient } from '#sources/web/client.ts';
+import { bytesOf } from '#sources/web/body.ts';
+import { WebClient } from '#sources/web/client.ts';
 import { startCouncilSite } from '#tests/servers/council-site.ts';
 import { clerkIn } from './clerk.ts';
 
