@@ -6,6 +6,7 @@
 
 import { isFilledUp, opensFilled } from './furniture/line-fillers.ts';
 import { endsSentence, isProse, linePitch, opensEntry, wrapDistances } from './line-measures.ts';
+import { hasBoldLabel, isNextField, wrapsName } from './list-lines.ts';
 import { type Line, right } from './model.ts';
 import { indentTolerance, scannedSpacing, wrapsOnScan } from './scans/wraps.ts';
 import { layoutThresholds as t } from './thresholds.ts';
@@ -206,17 +207,6 @@ function isEntry(line: Line, next: Line): boolean {
   return line.text.endsWith(':') || (/^\p{Lu}/u.test(next.text) && !/^[-,\u00AD]$/u.test(line.text.slice(-1)));
 }
 
-/** `Present: Ann Holm` and `Absent: Bo Ek` are two fields, however full the first line is, unless it ends within a name or a sentence. */
-function isNextField(first: Line, above: Line, line: Line): boolean {
-  const hasLabel = ({ text }: Line): boolean => /^\p{Lu}[\p{L}/-]{2,24}(?: [\p{L}/-]{1,24}){0,2}: \p{Lu}/u.test(text);
-  const isWhole = /(?:[,;)]|\p{Lu}\S{0,30} \p{Lu}\S{1,30})$/u.test(above.text.slice(-64));
-  return [first, line].every(hasBoldLabel) || ([first, line].every(hasLabel) && isWhole);
-}
-
-function hasBoldLabel({ words, boldLead, text }: Line): boolean {
-  return /^\p{Lu}/u.test(text) && words[boldLead - 1]?.word.text.endsWith(':') === true;
-}
-
 /** `Annex 1 - Map` above `Annex 2 - Budget`, or a line below a file name. */
 function isNextFile(first: Line, above: Line, line: Line): boolean {
   const leadOf = ({ text }: Line): string | undefined =>
@@ -230,12 +220,6 @@ function isNextFile(first: Line, above: Line, line: Line): boolean {
 
 /** Letters at the end of a line of a contents list: leaders, blanks and the number of a page. */
 const pageNumberEnd = 12;
-
-/** `…, Bo Ek, Ida Marie` above `Lund, Per Dam`: among full names, a lone word ends the name above it. */
-function wrapsName({ text }: Line, next: Line): boolean {
-  const isList = /(?:, \p{Lu}[\p{L}-]{1,30} \p{Lu}[\p{L}-]{1,30}){2}$/u.test(text.slice(-130));
-  return isList && /^\p{Lu}\p{Ll}{1,30}, \p{Lu}\p{Ll}{1,30} \p{Lu}/u.test(next.text);
-}
 
 /** A line that breaks off early and yet goes on: it ends in a comma, or the next one begins in lower case. */
 function runsOn(line: Line, next: Line, rightEdge: number): boolean {

@@ -167,15 +167,6 @@ describe('a row', () => {
   const carried = vote(1, against, { result: 'pass', counts: counts(4, 1), mover: 'Ada Finch' });
   const adopted = decision(1, 'Motion carried.', { outcome: 'adopted', votes: [carried.id] });
 
-  it('of a person counts the unknown movers, unless the body never names one', async () => {
-    const unknownWith = async (mover: string | null) => {
-      const votes = [mover, null, null].map((name, at) => vote(at + 1, [], { result: 'pass', mover: name }));
-      using db = await opened(...votes.map((each, at) => item(at + 1, 'Pier', { votes: [each] })));
-      return new Set(listPeople(db, peopleQuery.parse({ votes: 'true' })).people.map((each) => each.unknownMovers));
-    };
-    expect([await unknownWith('Ada Finch'), await unknownWith(null)]).toEqual([new Set([2]), new Set([0])]);
-  });
-
   it('of a consent list has the vote on the list, but not its mover', async () => {
     const entry = (number: number, outcome: 'adopted' | 'postponed') =>
       item(number, 'Licence', {

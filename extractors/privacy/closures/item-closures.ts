@@ -16,7 +16,7 @@ import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
-import { itemSignal, withoutReopening } from './item-signals.ts';
+import { isInClosedList, itemSignal, withoutReopening } from './item-signals.ts';
 import { marginNotesIn } from './margin-notes.ts';
 import { mayNameTextAbove } from './private-minutes.ts';
 import {
@@ -161,18 +161,6 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
 }
 
 const markerKinds: readonly Signal['kind'][] = ['marker', 'mention'];
-
-/** It is in a row of a closed attachment of an item that is marked as open. The public view leaves out that list. */
-function isInClosedList({ text }: Source, { item }: ItemText, span: Span): boolean {
-  if (item.public !== true) return false;
-  const rowOf = ({ start, end }: Span): Span => ({
-    start: text.lastIndexOf('\n', start) + 1,
-    end: Math.max(end, text.indexOf('\n', end)),
-  });
-  const list = item.sections.flatMap(({ role, evidence }) => (role === 'attachments' ? evidence : []));
-  const rows = item.attachments.flatMap((each) => (each.public === false ? each.evidence.slice(0, 1).map(rowOf) : []));
-  return [list, rows].every((spans) => spans.some((each) => overlaps(each, span)));
-}
 
 /** The title is only a number, or the names of the attendees who move the motion. */
 function hasNoSubject({ source, entry }: Scan): boolean {

@@ -1,10 +1,11 @@
 // Reads what a title or sentence of an item says about closure, in the light of the text around it.
 
 import { isOpening, type Signal, signalOf } from '#extractors/languages/closures/signals.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
 import { isHeldBeforehand } from './other-meeting.ts';
 import { namesEarlierMinutes } from './private-minutes.ts';
 import { approvesClosedMinutes } from './session-end.ts';
-import type { ItemText } from './source.ts';
+import type { ItemText, Source } from './source.ts';
 
 /** Sentences below a heading in which a template may print a marker. */
 const metaSentences = 6;
@@ -31,4 +32,16 @@ export function itemSignal(
     (signal?.kind === 'closing' && isHeldBeforehand(text, signal, language)) ||
     (signal?.kind === 'closed-part' && namesEarlierMinutes(text.trim().slice(signal.at), item, body, index, language));
   return isOver ? { kind: 'mention', bare: false, at: signal.at } : signal;
+}
+
+/** It is in a row of a closed attachment of an item that is marked as open. The public view leaves out that list. */
+export function isInClosedList({ text }: Source, { item }: ItemText, span: Span): boolean {
+  if (item.public !== true) return false;
+  const rowOf = ({ start, end }: Span): Span => ({
+    start: text.lastIndexOf('\n', start) + 1,
+    end: Math.max(end, text.indexOf('\n', end)),
+  });
+  const list = item.sections.flatMap(({ role, evidence }) => (role === 'attachments' ? evidence : []));
+  const rows = item.attachments.flatMap((each) => (each.public === false ? each.evidence.slice(0, 1).map(rowOf) : []));
+  return [list, rows].every((spans) => spans.some((each) => overlaps(each, span)));
 }
