@@ -98,7 +98,7 @@ function recordOf(name: string, said: TypeOf<typeof someRecord>): MinutesRecord 
 type TypeOf<Arbitrary> = Arbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 
 describe('a catalogue after any sequence of updates', () => {
-  const runs = { seed: Number(process.env.FUZZ_SEED ?? 42), numRuns: Number(process.env.FUZZ_CASES ?? 25) };
+  const runs = { seed: Number(process.env.FUZZ_SEED ?? 42), numRuns: Number(process.env.FUZZ_CASES ?? 8) };
 
   it('is what a rebuild makes', async () => {
     const steps = fc.array(someStep, { minLength: 2, maxLength: 8 });

@@ -46,7 +46,7 @@ const core: Level = {
     // Facts
     'extractors/unlabelled',
     'catalogue/{arrangement,check-up,check-up-people,former-ids,kept-links,kinds,offices,papers,person-record,whole-archive}',
-    'catalogue/{arrangement-neighbours,organizations}',
+    'catalogue/{arrangement-neighbours,organizations,sequences}',
     'pipeline/{golden-records,volumes/same-day}',
     'facts/*',
     'extractors/**',

@@ -11,7 +11,7 @@ import type { Recall } from './resolution.ts';
 /** Begins the keys in `catalogue_info` that list the meetings of which the last filing has loaded a detail. */
 const keyPrefix = 'filed by ';
 
-/** Begins those that hold the `FiledGroup` of an organization. A digest of its inputs follows. */
+/** Begins those that hold how a domain or an organization was filed. A digest of its inputs follows. */
 const groupPrefix = 'filed as ';
 
 /** Two meetings with one beginning only cause a needless filing. */

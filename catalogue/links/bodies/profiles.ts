@@ -126,7 +126,7 @@ export function isCloserTo(neighbours: readonly Profile[], main: readonly Profil
 
 const keyOfName = ({ name }: Profile): string => nameWords(name ?? '').join('');
 
-function namesDiffer(one: Profile, other: Profile): boolean {
+export function namesDiffer(one: Profile, other: Profile): boolean {
   if (one.name === null || other.name === null) return false;
   if (compareSpellings(one.name, other.name) === 'distinct') return true;
   // "Town of Elm" is not "Elm Rowing Club".

@@ -5,6 +5,7 @@ import type { Signature } from '../signature.ts';
 import { groupBodies } from './bodies.ts';
 import type { Reasons } from './clusters.ts';
 import { type AreSeparated, organizationsOf } from './delivery.ts';
+import { domainsOf } from './domains.ts';
 import { folderReason } from './folder-series.ts';
 import { type FolderOf, foldersOf } from './folders.ts';
 import { jointReason, withJointMeetings } from './joint.ts';
@@ -47,41 +48,59 @@ export const idDigits = 12;
 export const unnamedBody = 'Unnamed body';
 
 /** How the meetings of one organization are filed, by their ids. It survives JSON. */
-export interface FiledGroup {
+interface FiledGroup {
   readonly scope: string | null;
+  readonly meetings: readonly string[];
   readonly bodies: readonly (Omit<Body, 'meetings'> & { readonly meetings: readonly string[] })[];
   readonly reasons: readonly (readonly [id: string, reason: string])[];
   readonly joint: readonly (readonly [id: string, others: readonly string[]])[];
 }
 
-/** Returns what `file` does, or what it did for the same meetings, edits and `context`. */
-export type Recall = (group: readonly Signature[], context: unknown, file: () => FiledGroup) => FiledGroup;
+/** Returns what `file` does, or what it did for the same meetings, edits and `context`. It must survive JSON. */
+export type Recall = <Filed>(group: readonly Signature[], context: unknown, file: () => Filed) => Filed;
+
+const afresh: Recall = (_group, _context, file) => file();
 
 export function resolveBodies(
   meetings: readonly Signature[],
   editsOf: EditsOf,
   areSeparated: AreSeparated,
-  recall?: Recall,
+  recall: Recall = afresh,
 ): Resolution {
-  const reasons: Reasons = new Map();
-  const scopes = new Map<string, string>();
-  const joint = new Map<string, readonly Signature[]>();
+  const domains = domainsOf(meetings);
+  const groups = domains.flatMap((domain) =>
+    (domains.length > 1 ? recall : afresh)(domain, 'domain', () => fileDomain(domain, editsOf, areSeparated, recall)),
+  );
   const printed = new Map(meetings.map((meeting) => [meeting.id, meeting]));
+  const printedOf = (ids: readonly string[]): Signature[] => ids.flatMap((id) => printed.get(id) ?? []);
+  const bodies = groups.flatMap((group) =>
+    group.bodies.map((body) => ({ ...body, meetings: printedOf(body.meetings) })),
+  );
+  return {
+    meetings,
+    bodies: withUniqueIds(bodies),
+    scopes: new Map(groups.flatMap(({ scope, meetings }) => (scope === null ? [] : meetings.map((id) => [id, scope])))),
+    reasons: new Map(groups.flatMap(({ reasons }) => reasons)),
+    answers: new Map(),
+    joint: new Map(groups.flatMap(({ joint }) => joint.map(([id, others]) => [id, printedOf(others)]))),
+  };
+}
+
+function fileDomain(
+  meetings: readonly Signature[],
+  editsOf: EditsOf,
+  areSeparated: AreSeparated,
+  recall: Recall,
+): FiledGroup[] {
+  const reasons: Reasons = new Map();
   const folderOf = foldersOf(meetings);
   const usable = withUsableNames(meetings, editsOf);
   const groups = organizationsOf(respelled(usable, 'organization', editsOf), folderOf, areSeparated, reasons);
-  const printedOf = (ids: readonly string[]): Signature[] => ids.flatMap((id) => printed.get(id) ?? []);
-  const bodies = groups.flatMap((group) => {
+  return groups.map((group) => {
     const given = group.flatMap(({ id }) => (reasons.has(id) ? [[id, String(reasons.get(id))] as const] : []));
     const file = (): FiledGroup => fileGroup(group, new Map(given), folderOf, editsOf);
-    const filed = recall && groups.length > 1 ? recall(group, [given, group.map(folderOf)], file) : file();
-    for (const [id] of given) reasons.delete(id);
-    for (const [id, reason] of filed.reasons) reasons.set(id, reason);
-    for (const [id, others] of filed.joint) joint.set(id, printedOf(others));
-    if (filed.scope !== null) for (const { id } of group) scopes.set(id, filed.scope);
-    return filed.bodies.map((body) => ({ ...body, meetings: printedOf(body.meetings) }));
+    return (groups.length > 1 ? recall : afresh)(group, [given, group.map(folderOf)], file);
   });
-  return { meetings, bodies: withUniqueIds(bodies), scopes, reasons, answers: new Map(), joint };
 }
 
 function fileGroup(group: readonly Signature[], reasons: Reasons, folderOf: FolderOf, editsOf: EditsOf): FiledGroup {
@@ -93,6 +112,7 @@ function fileGroup(group: readonly Signature[], reasons: Reasons, folderOf: Fold
   const idsOf = (meetings: readonly Signature[]): string[] => meetings.map(({ id }) => id);
   return {
     scope: named?.scope ?? null,
+    meetings: idsOf(group),
     bodies: (named?.bodies ?? []).map((body) => ({ ...body, meetings: idsOf(body.meetings) })),
     reasons: [...reasons],
     joint: Array.from(found.others, ([id, others]) => [id, idsOf(others)]),
