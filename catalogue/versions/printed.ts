@@ -1,7 +1,6 @@
 // Keeps the date and the body that a document prints, where a correction or metadata gives another.
 import type { DatabaseSync } from 'node:sqlite';
 import { correctionLog } from '#extractors/annotators/corrections/log.ts';
-import { printedIn } from '#extractors/annotators/metadata/mismatch.ts';
 import { readInputs } from '#pipeline/store/edits/repository.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
@@ -17,6 +16,10 @@ interface Given {
 
 const givenSql = `SELECT id, d.file_id AS file, m.document_date AS date, m.body, d.review FROM meetings m JOIN documents d USING (id)
   WHERE id IN (SELECT value FROM json_each(?)) AND (m.date_source IN ('correction', 'metadata') OR m.body_confirmed_by NOT NULL)`;
+
+/** The message of a mismatch is all that a record keeps of the printed value. */
+const printedIn = (message: string): string | undefined =>
+  message.split(', but the document says "')[1]?.slice(0, -'".'.length);
 
 /** Call it when the rows of the `incoming` documents are written. */
 export async function writePrinted(db: DatabaseSync, store: Store, incoming: readonly string[]): Promise<void> {

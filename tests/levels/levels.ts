@@ -145,7 +145,7 @@ export const lanes: Readonly<Record<string, Level>> = {
   },
   exports: {
     needs: ['chromium', 'meilisearch', 'minio', 'opensearch', 'poppler', 'redis', 'tesseract', 'validators', 'verapdf'],
-    tests: ['operations/updates/*', 'exports/dataset/*', 'exports/push/*', 'exports/**'],
+    tests: ['operations/updates/*', 'operations/version-order', 'exports/dataset/*', 'exports/push/*', 'exports/**'],
     sources: [
       '{apps/cli/commands/export,catalogue,exports,operations/tasks/output,operations/tasks/updates,operations/updates,pipeline/public,schemas}/**',
     ],

@@ -8,7 +8,6 @@ import type { Issue } from '#schemas/codes.ts';
 import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
 import type { Meeting } from '#schemas/record.ts';
 import { withSource } from '../contribution.ts';
-import { mismatchText } from './mismatch.ts';
 import { metadataIn, suppliedBy } from './state.ts';
 
 interface SuppliedField {
@@ -47,7 +46,7 @@ function mismatch({ role, value }: SuppliedField, meeting: Meeting): Issue | nul
     role === 'date'
       ? printed >= from && printed.slice(0, to.length) <= to
       : includesName(printed, value) || includesName(value, printed);
-  const message = mismatchText(role, value, printed);
+  const message = `The supplied ${role} is "${value}", but the document says "${printed}".`;
   return agrees ? null : issueOf('METADATA_MISMATCH', 'warning', `/meeting/${role}`, message, meeting.evidence[role]);
 }
 

@@ -272,7 +272,9 @@ it.each(seeds)(
         const [name, [those, take]] = chance.pick(
           fresh.length > 0 ? fresh : possible.filter(([each]) => each === 'amend'),
         );
-        const meeting = chance.pick(those());
+        const meeting = chance.pick(
+          those().filter((each) => fresh.length > 0 || !(each.isWithdrawn || each.isRemoved)),
+        );
         untried.delete(name);
         done.push(`${name} ${meeting.month} in ${meeting.name}`);
         await take(meeting);

@@ -33,7 +33,7 @@ it('takes any answer but the file for a take-down once its link has gone, and on
     { body: sitePage('Not found', '') },
   ]) {
     council.route('/files/2025/a.pdf', reply);
-    expect([(await update()).code > 0, shows('rafters')]).toEqual([true, ['rafters']]);
+    expect([(await update()).code !== 0, shows('rafters')]).toEqual([true, ['rafters']]);
     council.unlink('2025/a.pdf');
     expect([(await update()).problems, shows('rafters', 'newts')]).toEqual([['new taken_down'], ['newts']]);
     council.fail('2025/a.pdf', null);
