@@ -19,7 +19,7 @@ const minutes = inventedRecord({ name: 'minutes', items, attendance: [person(1, 
 
 async function newsAfter(old: MinutesRecord[], fresh: MinutesRecord) {
   using db = new DatabaseSync(await catalogueOf(...old, fresh));
-  const arrive = db.prepare("INSERT INTO link_arrivals VALUES (?1, 'queue', ?1, ?1, ?2, ?2, ?2)");
+  const arrive = db.prepare("INSERT INTO link_arrivals VALUES (?1, 'queue', ?1, ?1, ?2, ?2, ?2, NULL)");
   for (const { id } of [...old, fresh]) arrive.run(id, id === fresh.id ? '2024-05-01' : '2024-04-01');
   db.exec("UPDATE documents SET publication_answer = 'needs-approval'");
   const { meetings, papers, replaced, waiting } = newsOf(db, { since: '2024-05-01', limit: 9 }, []);
@@ -43,7 +43,7 @@ it('counts an agenda that follows its minutes as new, and as waiting for approva
 it('takes uploads that follow each other for one delivery, but no imports', async () => {
   using db = new DatabaseSync(await catalogueOf(sewer, harbour, minutes));
   const times = ['09:00', '10:00', '10:02'].map((time) => `2024-05-01T${time}:00.000Z`);
-  const arrive = db.prepare("INSERT INTO link_arrivals VALUES (?1, 'queue', ?1, ?1, ?2, ?2, ?2)");
+  const arrive = db.prepare("INSERT INTO link_arrivals VALUES (?1, 'queue', ?1, ?1, ?2, ?2, ?2, NULL)");
   for (const [at, { id }] of [sewer, harbour, minutes].entries()) arrive.run(id, times[at] ?? '');
   expect(latestImport(db)).toBe(times[1]);
   db.exec("UPDATE link_arrivals SET kind = 'import'");
