@@ -33,7 +33,7 @@ const planning = 'Basil Okoro (Chair), Clara Venn, Denis Marlow';
 const leisure = 'Edith Sorrel (Chair), Frank Dray, Greta Lunn';
 const files = {
   'finance-1.txt': minutes('Finance Committee', '6 February', 'footbridge', finance),
-  'finance-1-copy.txt': `${minutes('Finance Committee', '6 February', 'footbridge', finance)}\nThe meeting closed.\n`,
+  'finance-1-corrected.txt': `${minutes('Finance Committee', '6 February', 'footbridge', finance)}\nThe meeting closed.\n`,
   'finance-2.txt': minutes('Finance Committee', '5 March', 'pavilion', finance),
   'planning-1.txt': minutes('Planning Committee', '13 February', 'lychgate', planning),
   'planning-2.txt': minutes('Planning Committee', '12 March', 'bandstand', planning).replace('Alma', 'Mr'),
@@ -119,7 +119,7 @@ export function followingTests(engine: Engine, url: () => string): void {
       String((await archive.query(`SELECT id FROM documents WHERE name LIKE '${name}%'`))[0]?.id);
     await archive.editPapers({ action: 'link', paper: await idOf('Appendix'), target: await idOf('finance-2') });
     expect(await push()).toMatchObject({ documents: 9, withoutItems: 1 });
-    const versions = [await sent('finance-1.txt'), await sent('finance-1-copy.txt')];
+    const versions = [await sent('finance-1.txt'), await sent('finance-1-corrected.txt')];
     expect(versions.map((one) => one?.superseded).sort()).toEqual([false, undefined]);
 
     const { id = '' } = (await archive.bodies()).find(({ name }) => name.includes('Finance')) ?? {};
