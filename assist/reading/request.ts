@@ -5,9 +5,9 @@ import { renderBlocks } from '#extractors/annotators/model/blocks.ts';
 import type { Chunk } from '#extractors/annotators/model/chunks.ts';
 import { sortedJson } from '#pipeline/system/config/build.ts';
 import { type PromptVersion, requestedAnswers } from '#schemas/assist/model.ts';
+import { earlierPrompt, earlierVersions } from '../earlier/prompts.ts';
 import type { RequestSettings } from '../endpoint/settings.ts';
 import { minTokensOf } from '../endpoint/truncation.ts';
-import { earlierPrompt, earlierVersions } from './earlier-prompts.ts';
 import { prompt as currentPrompt, promptVersion } from './prompt.ts';
 
 export interface Tokens {

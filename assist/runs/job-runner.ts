@@ -60,12 +60,14 @@ export async function runJobs(runner: JobRunner): Promise<void> {
       if (run.signal.aborted || !isOwn || (await isMarked(store, group, 'spent'))) continue;
       const ready = isFrom('selected', group) ? jobs : await imported(store, jobs, run.signal);
       if (ready.length === 0) continue;
-      const since = readySince.get(group) ?? performance.now();
-      readySince.set(group, since);
+      const since = readySince.getOrInsertComputed(group, () => performance.now());
       if (ready.length < jobs.length && performance.now() - since < pauses.gather) continue;
       readySince.delete(group);
-      const known = failures.get(group) ?? { attempts: new Map(), unusable: new Map(), useless: new UselessAnswers() };
-      failures.set(group, known);
+      const known = failures.getOrInsertComputed(group, () => ({
+        attempts: new Map(),
+        unusable: new Map(),
+        useless: new UselessAnswers(),
+      }));
       if (await runGroup(ready, run, known).catch(onFailure)) pause = retryPause;
     }
     // Within the lock, so that the other nodes pause too.

@@ -20,9 +20,7 @@ export type People = ReadonlyMap<string, Person>;
 const kept = new WeakMap<readonly Entry[], People>();
 
 export function peopleOf(db: DatabaseSync, entries: readonly Entry[]): People {
-  const people = kept.get(entries) ?? readPeople(db);
-  kept.set(entries, people);
-  return people;
+  return kept.getOrInsertComputed(entries, () => readPeople(db));
 }
 
 function readPeople(db: DatabaseSync): People {

@@ -35,9 +35,7 @@ export function treatmentFinder(
   const withMeasure = measureFinder(index);
   const stems = new Map<IndexedItem, ReadonlySet<string>>();
   const stemsOf = (item: IndexedItem): ReadonlySet<string> => {
-    const found = stems.get(item) ?? new Set(termsOf(textOf(item), item.language).map(({ stem }) => stem));
-    stems.set(item, found);
-    return found;
+    return stems.getOrInsertComputed(item, () => new Set(termsOf(textOf(item), item.language).map(({ stem }) => stem)));
   };
   return (item) => {
     const { day, route } = item;

@@ -91,9 +91,7 @@ const subjectsIn = memoised((language) => {
 const subjects = new WeakMap<Titled, Subject>();
 
 export function subjectOf(item: Titled): Subject {
-  const subject = subjects.get(item) ?? subjectsIn(item.language)(item.title);
-  subjects.set(item, subject);
-  return subject;
+  return subjects.getOrInsertComputed(item, () => subjectsIn(item.language)(item.title));
 }
 
 function has({ words }: Subject, word: Word): boolean {

@@ -21,8 +21,7 @@ export function openVocabulary(db: DatabaseSync): Vocabulary {
   let item = 0;
   return {
     count(language, { title, decisions, text }, change) {
-      const known = changes.get(language) ?? new Map<string, Tally>();
-      changes.set(language, known);
+      const known = changes.getOrInsertComputed(language, () => new Map<string, Tally>());
       item += 1;
       for (const word of title.concat(decisions, text)) {
         const tally = known.get(word);

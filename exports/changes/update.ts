@@ -4,8 +4,8 @@
 import path from 'node:path';
 import { isSettled } from '#catalogue/inventory.ts';
 import { isCleared } from '#pipeline/public/clearance.ts';
+import { needsReextraction } from '#pipeline/public/earlier/outdated.ts';
 import { historyFault } from '#pipeline/public/history.ts';
-import { needsReextraction } from '#pipeline/public/outdated.ts';
 import { holdOn, type ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';

@@ -31,9 +31,7 @@ const drafts = new WeakMap<Annotated, Draft>();
 
 /** Pure. The same object is assembled only once. */
 export function assemble(input: Annotated): Draft {
-  const draft = drafts.get(input) ?? draftOf(input);
-  drafts.set(input, draft);
-  return draft;
+  return drafts.getOrInsertComputed(input, () => draftOf(input));
 }
 
 function draftOf(input: Annotated): Draft {

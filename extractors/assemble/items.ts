@@ -56,8 +56,9 @@ function withoutLevel(annotation: HeadingAnnotation): HeadingAnnotation {
 
 /** What the outline alone says of each item. Those that touch a `closed` span are not public. */
 export function itemHeads(segmented: Segmented, closed: readonly Span[] = []): ItemHead[] {
-  const items = heads.get(segmented) ?? segmented.items.map((item, i) => headOf(segmented, item, i));
-  heads.set(segmented, items);
+  const items = heads.getOrInsertComputed(segmented, () =>
+    segmented.items.map((item, i) => headOf(segmented, item, i)),
+  );
   const isClosed = segmented.items.map((item) => closed.some((span) => overlap(span, itemSpan(item)) > 0));
   return items.map((item, i) => (isClosed[i] ? { ...item, public: false } : item));
 }

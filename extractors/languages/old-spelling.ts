@@ -28,8 +28,7 @@ export function withModernSpelling(printed: string, lexicon: Lexicon): string {
   const vocabulary = vocabularyOf(lexicon);
   const known = new Map(Object.entries(historical.words));
   return folded.replace(/\p{L}{2,40}/gu, (word) => {
-    const modern = known.get(word) ?? modernForm(word, historical, vocabulary);
-    known.set(word, modern);
+    const modern = known.getOrInsertComputed(word, () => modernForm(word, historical, vocabulary));
     return modern.padEnd(word.length, padding);
   });
 }

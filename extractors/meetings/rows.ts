@@ -38,9 +38,7 @@ const year = /(?:1[5-9]|20)\d\d|[\divx][./-] ?\d\d/u;
 const cache = new WeakMap<Layout, RowText>();
 
 export function rowTextOf(layout: Layout): RowText {
-  const text = cache.get(layout) ?? readRows(layout);
-  cache.set(layout, text);
-  return text;
+  return cache.getOrInsertComputed(layout, () => readRows(layout));
 }
 
 function readRows(layout: Layout): RowText {
@@ -113,9 +111,7 @@ const keys = new WeakMap<TextRow, string>();
 
 /** Equal for the corresponding rows of two meetings. */
 export function keyOf({ lexicon }: RowText, row: TextRow): string {
-  const key = keys.get(row) ?? wordsOf([row], lexicon).join(' ');
-  keys.set(row, key);
-  return key;
+  return keys.getOrInsertComputed(row, () => wordsOf([row], lexicon).join(' '));
 }
 
 /** The distance from the row above, in font sizes; infinite at the top of a page or column. */

@@ -11,8 +11,7 @@ const cache = new WeakMap<readonly PageModel[], Volume>();
 
 /** Pages keep their PDF numbers and sizes. Of adjacent ranges, exactly one gets each word. */
 export function sliceDocument({ info, pages }: ReadDocument, range: MeetingRange): ReadDocument & { info: SliceInfo } {
-  const volume = cache.get(pages) ?? volumeOf({ info, pages });
-  cache.set(pages, volume);
+  const volume = cache.getOrInsertComputed(pages, () => volumeOf({ info, pages }));
   const { byPage, cover, stampsOn, bandsOn } = volume;
   const { from, to } = range;
   const isFirst = to !== null && comparePositions(from, startOfFile) === 0;

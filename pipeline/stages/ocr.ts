@@ -3,8 +3,8 @@
 import { type Inspection, inspected, inspectionOf, type JudgedPage } from '#extractors/judgement/inspection.ts';
 import type { JudgedDocument, PageJudgement } from '#extractors/judgement/judgement.ts';
 import { isMostlySound } from '#extractors/judgement/page-judgement.ts';
+import { checkedForCovers } from '#pipeline/readers/earlier/covered-words.ts';
 import { cachedOrNew, isCacheable, withScriptChecked } from '#pipeline/readers/ocr/cache.ts';
-import { checkedForCovers } from '#pipeline/readers/ocr/covers/earlier-pages.ts';
 import { markedUnchecked, mergedDocument } from '#pipeline/readers/ocr/merged-document.ts';
 import type { OcrPage, PageErrorCode } from '#pipeline/readers/ocr/ocr-page.ts';
 import { pagesWithPoorLayer } from '#pipeline/readers/ocr/poor-layers.ts';

@@ -11,8 +11,7 @@ const hosts = new Map<string, { readonly queue: PQueue; next: number }>();
 
 /** Waits until the earlier requests to the host have ended. */
 export function takeTurn(name: string, signal: AbortSignal): Promise<Turn> {
-  const host = hosts.get(name) ?? { queue: new PQueue({ concurrency: 1 }), next: 0 };
-  hosts.set(name, host);
+  const host = hosts.getOrInsertComputed(name, () => ({ queue: new PQueue({ concurrency: 1 }), next: 0 }));
   return new Promise((resolve, reject) => {
     host.queue.add(() => new Promise<void>((end) => resolve({ host, end })), { signal }).catch(reject);
   });

@@ -2,7 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { sourceFiles } from './source.ts';
 
-const product = sourceFiles().filter(({ path }) => !/^(tests|bench|fixtures|pipeline\/store\/records)\//.test(path));
+const product = sourceFiles().filter(
+  ({ path }) => !/^(tests|bench|fixtures|pipeline\/store\/(?:records|earlier))\//.test(path),
+);
 
 const buildsKey = /\bkeys\.(?:record|failure|text|history)\b|['`](?:records|failures|history)\/(?:['`]|\$\{)/;
 const parsesResult =

@@ -93,8 +93,7 @@ export function withJointMeetings(
   const read = headingReader(single, organization, language);
   const counts = new Map<Group, Map<string, Signature[]>>();
   const countIn = (folder: string, body: Group): number => {
-    const byFolder = counts.get(body) ?? Map.groupBy(body, folderOf);
-    counts.set(body, byFolder);
+    const byFolder = counts.getOrInsertComputed(body, () => Map.groupBy(body, folderOf));
     return byFolder.get(folder)?.length ?? 0;
   };
   const mains = new Map<string, Group | undefined>();
@@ -115,8 +114,7 @@ export function withJointMeetings(
     const key = `${meeting.date ?? meeting.id} ${bodies.map(([first]) => first?.id).sort()}`;
     const ranked =
       folder === '' ? bodies : bodies.toSorted((one, other) => countIn(folder, other) - countIn(folder, one));
-    const main = mains.get(key) ?? ranked[0];
-    mains.set(key, main);
+    const main = mains.getOrInsertComputed(key, () => ranked[0]);
     const named = partsIn(language)(meeting.body ?? '').filter(hasBodyNoun);
     if (main ? !mayJoin(editsOf, [meeting], main) : named.length < 2 || !mayJoin(editsOf, [meeting], [])) continue;
     copies.set(meeting, { ...meeting, body: main?.[0]?.body ?? named[0] ?? null });

@@ -37,8 +37,7 @@ export function joinStrays(groups: readonly Signature[][], reasons: Reasons): Si
       });
     else if (group.meetings.length >= rules.series && languages.has(group.language))
       for (const sign of group.signs.keys()) {
-        const hosts = hostsBySign.get(sign) ?? [];
-        hostsBySign.set(sign, hosts);
+        const hosts = hostsBySign.getOrInsert(sign, []);
         hosts.push(group);
       }
   }

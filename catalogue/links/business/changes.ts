@@ -29,8 +29,11 @@ export function indexItems(db: DatabaseSync, edits: readonly ItemEdit[]): Map<st
   const isIndexed = db.prepare('SELECT 1 FROM link_keys WHERE scope = ?');
   const unlink = db.prepare('DELETE FROM link_steps WHERE item = ?1 OR target = ?1 RETURNING item, target');
   const changesOf = ({ organizationKey: scope }: IndexedItem): ItemChanges => {
-    const found = changes.get(scope) ?? { isWhole: !isIndexed.get(scope), versions: [], neighbours: [] };
-    changes.set(scope, found);
+    const found = changes.getOrInsertComputed(scope, () => ({
+      isWhole: !isIndexed.get(scope),
+      versions: [],
+      neighbours: [],
+    }));
     found.isWhole ||= found.versions.length >= maxVersions;
     return found;
   };

@@ -25,9 +25,7 @@ function editsOfSpellings(edits: readonly LinkEdit[]): EditsOf {
   const known = new WeakMap<readonly Signature[], string>();
   return (meetings) => {
     const applies = (own: Set<string>): boolean => meetings.some((meeting) => own.has(spellingOf(meeting)));
-    const numbers = known.get(meetings) ?? spellings.flatMap((own, at) => (applies(own) ? at : [])).join();
-    known.set(meetings, numbers);
-    return numbers;
+    return known.getOrInsertComputed(meetings, () => spellings.flatMap((own, at) => (applies(own) ? at : [])).join());
   };
 }
 

@@ -71,8 +71,9 @@ const placesOf = new WeakMap<Entries, Map<string, Entries>>();
 function holdersOf(people: readonly Person[], reference: Reference): Person[] {
   const isAnchor = anchorTest(reference);
   return people.filter(({ entries }) => {
-    const places = placesOf.get(entries) ?? Map.groupBy(entries, ({ entry }) => digestOf(entry.name));
-    placesOf.set(entries, places);
+    const places = placesOf.getOrInsertComputed(entries, () =>
+      Map.groupBy(entries, ({ entry }) => digestOf(entry.name)),
+    );
     return reference.spellings.some((spelling) => places.get(spelling)?.some(isAnchor));
   });
 }

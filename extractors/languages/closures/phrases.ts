@@ -11,9 +11,7 @@ export type PhraseKind = keyof AccessWords | 'openMarkers';
 const matchers = new Map<string, PhraseMatcher<PhraseKind>>();
 
 function cached(key: string, rows: () => [PhraseKind, string[]][]): PhraseMatcher<PhraseKind> {
-  const matcher = matchers.get(key) ?? phraseMatcher(rows());
-  matchers.set(key, matcher);
-  return matcher;
+  return matchers.getOrInsertComputed(key, () => phraseMatcher(rows()));
 }
 
 function rowOf(kind: keyof AccessWords): [PhraseKind, string[]] {

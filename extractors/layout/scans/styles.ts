@@ -76,8 +76,7 @@ function restyled(page: PageModel, changes: Changes): PageModel {
     if (!own || !change) return word;
     const style = { ...own, ...change };
     const key = JSON.stringify(style);
-    const index = indices.get(key) ?? styles.push(style) - 1;
-    indices.set(key, index);
+    const index = indices.getOrInsertComputed(key, () => styles.push(style) - 1);
     return { ...word, style: index };
   });
   return { ...page, styles, words };

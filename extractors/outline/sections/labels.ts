@@ -187,7 +187,5 @@ function roleOf(bare: string, lexicon: Lexicon): SectionRole | null {
 
 /** Compiled lazily, because a document uses few of the labels. */
 function patternOf(phrase: string, made: Map<string, RegExp>): RegExp {
-  const pattern = made.get(phrase) ?? new RegExp(`^(?:${wholeLabel(phrase)})$`, 'u');
-  made.set(phrase, pattern);
-  return pattern;
+  return made.getOrInsertComputed(phrase, () => new RegExp(`^(?:${wholeLabel(phrase)})$`, 'u'));
 }

@@ -32,12 +32,9 @@ const known = new WeakMap<Segmented, Map<number, readonly HeadDate[]>>();
 
 /** Given a span of the text, returns the dates printed in it; `short` forms only where they are asked for. */
 export function headDatesIn(segmented: Segmented, span: Span, short: boolean): readonly HeadDate[] {
-  const kept = known.get(segmented) ?? new Map<number, readonly HeadDate[]>();
-  known.set(segmented, kept);
+  const kept = known.getOrInsertComputed(segmented, () => new Map<number, readonly HeadDate[]>());
   const key = 2 * spanKey(span) + Number(short);
-  const dates = kept.get(key) ?? findHeadDates(segmented, span, short);
-  kept.set(key, dates);
-  return dates;
+  return kept.getOrInsertComputed(key, () => findHeadDates(segmented, span, short));
 }
 
 function findHeadDates(segmented: Segmented, span: Span, short: boolean): readonly HeadDate[] {

@@ -34,8 +34,7 @@ const parsedBy = perLexicon(() => memoised((_: Layout) => new Map<string, Parsed
 export function statementsIn(span: Span, segmented: Segmented, context: FactContext): readonly Statement[] {
   const all = parsedBy(segmented.lexicon)(segmented.layout);
   const meeting = `${segmented.language} ${context.meetingDate} ${context.bodies}`;
-  const parsed = all.get(meeting) ?? { spans: new Map(), units: new Map() };
-  all.set(meeting, parsed);
+  const parsed = all.getOrInsertComputed(meeting, () => ({ spans: new Map(), units: new Map() }));
   const statements = parsed.spans.get(spanKey(span)) ?? readIn(span, segmented, context, parsed);
   parsed.spans.set(spanKey(span), statements);
   return statements;
@@ -67,9 +66,7 @@ function readIn(span: Span, segmented: Segmented, context: FactContext, parsed: 
 function cachedStatement(source: Source, unit: Unit, tallies: readonly Tally[], { units }: Parsed): Statement {
   if (tallies.length > 0 || unit.speaker) return statementOf(source, unit, tallies);
   const key = `${unit.start} ${unit.end} ${unit.numbered} ${unit.first} ${unit.listed}`;
-  const statement = units.get(key) ?? statementOf(source, unit, tallies);
-  units.set(key, statement);
-  return statement;
+  return units.getOrInsertComputed(key, () => statementOf(source, unit, tallies));
 }
 
 /** `Imod: 41` without a full stop and on the next line "Stemmelighed, forslaget falder.": the line below the tally is a unit. */

@@ -55,9 +55,11 @@ export function exposedPeople(record: MinutesRecord, text: string, pointed: read
     return [];
   const people = new Map<Span, ExposedPerson>();
   const entryOf = ({ person }: Reference): ExposedPerson => {
-    const entry = people.get(person) ?? { names: 'hasStreet' in person ? [] : [person], addresses: [], matters: [] };
-    people.set(person, entry);
-    return entry;
+    return people.getOrInsertComputed(person, () => ({
+      names: 'hasStreet' in person ? [] : [person],
+      addresses: [],
+      matters: [],
+    }));
   };
   const parts = sentencesByItem(record, text, pointed);
   const residentOf = residentsOf(

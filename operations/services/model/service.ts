@@ -69,9 +69,7 @@ export class ModelService {
 
   /** A repeated request joins the running one, so that it is not paid for twice. */
   readonly guard = (id: string, assist: () => Promise<Assisted>): Promise<Assisted> => {
-    const result = this.#running.get(id) ?? this.#queue.add(assist).finally(() => this.#running.delete(id));
-    this.#running.set(id, result);
-    return result;
+    return this.#running.getOrInsertComputed(id, () => this.#queue.add(assist).finally(() => this.#running.delete(id)));
   };
 
   /** What every run on this server shares. */

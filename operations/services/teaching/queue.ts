@@ -25,8 +25,7 @@ export function queueReader(learner: Learner): (limit: number) => Promise<Queue>
     return last;
   };
   return async (limit) => {
-    const reading = running.get(limit) ?? read(limit);
-    running.set(limit, reading);
+    const reading = running.getOrInsertComputed(limit, () => read(limit));
     void Promise.allSettled([reading])
       .then(() => setTimeout(resultLifetime, null, { ref: false }))
       .then(() => forget(limit, reading));

@@ -51,8 +51,7 @@ const readers = new WeakMap<Store, ReturnType<typeof textLayerReader>>();
 export const textLayer = defineTask({
   input: byId,
   run({ store }, { id }) {
-    const read = readers.get(store) ?? textLayerReader(store);
-    readers.set(store, read);
+    const read = readers.getOrInsertComputed(store, () => textLayerReader(store));
     return read(id);
   },
 });

@@ -18,9 +18,7 @@ interface Hooks {
 const feeds = new WeakMap<Store, ChangeFeed>();
 
 function feedOf(store: Store, { onWarning }: Hooks): ChangeFeed {
-  const feed = feeds.get(store) ?? openChangeFeed(store, onWarning && (() => onWarning(staleFeed)));
-  feeds.set(store, feed);
-  return feed;
+  return feeds.getOrInsertComputed(store, () => openChangeFeed(store, onWarning && (() => onWarning(staleFeed))));
 }
 
 const since = z.string().nullable().default(null);

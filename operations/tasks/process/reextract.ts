@@ -1,9 +1,9 @@
 // Extracts outdated documents again and reports how their facts change. Only `apply` stores the new records.
 import * as z from 'zod';
 import { documentsWhere } from '#exports/selection/where.ts';
+import { upgradeProfiles } from '#operations/earlier/profiles.ts';
 import { watchApprovals } from '#operations/runs/approvals.ts';
 import { jobsOption, readingOptions } from '#operations/runs/options.ts';
-import { upgradeProfiles } from '#operations/runs/profile-upgrade.ts';
 import type { Difference } from '#pipeline/jobs/reextract/differences.ts';
 import { reextract as extractAgain, type Reextracted, selectOutdated } from '#pipeline/jobs/reextract/reextract.ts';
 import { keptOptions } from '#pipeline/stages/edits/kept-options.ts';

@@ -1,7 +1,7 @@
 import * as z from 'zod';
+import { upgradeProfiles } from '#operations/earlier/profiles.ts';
 import { watchApprovals } from '#operations/runs/approvals.ts';
 import { jobsOption, readingOptions } from '#operations/runs/options.ts';
-import { upgradeProfiles } from '#operations/runs/profile-upgrade.ts';
 import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '#operations/runs/run.ts';
 import { eachStored } from '#pipeline/jobs/intake/local/entries.ts';
 import { keptOptions } from '#pipeline/stages/edits/kept-options.ts';

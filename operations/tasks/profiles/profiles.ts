@@ -4,8 +4,8 @@ import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { rebuildAll } from '#learning/store/rebuild.ts';
 import type { TaskContext } from '#operations/archive/context.ts';
+import { outdatedOffer, outdatedProfiles } from '#operations/earlier/profiles.ts';
 import { profileOptions, resolveOffer } from '#operations/runs/options.ts';
-import { outdatedOffer, outdatedProfiles } from '#operations/runs/profile-upgrade.ts';
 import {
   currentProfiles,
   removeProfile as deactivate,

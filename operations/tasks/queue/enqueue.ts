@@ -3,9 +3,9 @@
 import * as z from 'zod';
 import { choiceOf, wantsModel, withReads } from '#assist/endpoint/settings.ts';
 import { type JobGroup, jobsForIntake, newGroup } from '#assist/runs/jobs.ts';
+import { outdatedOffer, outdatedProfiles } from '#operations/earlier/profiles.ts';
 import { checkReportFile, type FileRow, writeReport } from '#operations/runs/file-report.ts';
 import { deliveryOptions, resolveOffer } from '#operations/runs/options.ts';
-import { outdatedOffer, outdatedProfiles } from '#operations/runs/profile-upgrade.ts';
 import { sourceChanges } from '#operations/runs/successors.ts';
 import { openAnswers } from '#operations/updates/answers/delivery.ts';
 import { profilesOfBatch } from '#pipeline/jobs/intake/batch-status.ts';

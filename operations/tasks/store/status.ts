@@ -2,8 +2,8 @@
 import * as z from 'zod';
 import { countJobs } from '#assist/runs/jobs.ts';
 import { readOverruledKinds } from '#catalogue/kinds/overruled.ts';
+import { outdatedProfiles } from '#operations/earlier/profiles.ts';
 import { repairHistories } from '#operations/repair.ts';
-import { outdatedProfiles } from '#operations/runs/profile-upgrade.ts';
 import { rejectedFiles } from '#pipeline/jobs/intake/files/rejected.ts';
 import { keys } from '#pipeline/store/objects/keys.ts';
 import { isReachable, probeConcurrentWrites } from '#pipeline/store/objects/probe.ts';

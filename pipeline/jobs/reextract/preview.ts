@@ -1,7 +1,7 @@
 // A temporary store in which documents are re-extracted without changing their current records.
 
 import { mkdtemp, rm } from 'node:fs/promises';
-import { withSeenWords } from '#pipeline/stages/edits/earlier-clearances.ts';
+import { withSeenWords } from '#pipeline/stages/earlier/clearances.ts';
 import { lastRevision, readRevision } from '#pipeline/stages/profiles/repository.ts';
 import { readInputs } from '#pipeline/store/edits/repository.ts';
 import { openFolderStore } from '#pipeline/store/objects/folder.ts';

@@ -3,10 +3,10 @@
 import type { OptionsOf } from '#pipeline/stages/edits/kept-options.ts';
 import { hasCurrentProfile } from '#pipeline/stages/profiles/assignment.ts';
 import { addProfiles, currentProfiles } from '#pipeline/stages/profiles/repository.ts';
+import { parseResult } from '#pipeline/store/earlier/migrations.ts';
 import { openStore } from '#pipeline/store/objects/address.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { documentDescriber, nameInResult, type StoredDocument } from '#pipeline/store/records/backlog.ts';
-import { parseResult } from '#pipeline/store/records/migrations.ts';
 import {
   documentState,
   listDocuments,

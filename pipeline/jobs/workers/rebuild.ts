@@ -46,9 +46,7 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
   const log = openRunLog(store);
   const poolFor = (version: string, configuration: Configuration): WorkerPool => {
     const settings = { store: address, configuration, ocrProcesses: 1 };
-    const pool = pools.get(version) ?? openWorkerPool({ size: jobs, settings, signal: closing.signal });
-    pools.set(version, pool);
-    return pool;
+    return pools.getOrInsertComputed(version, () => openWorkerPool({ size: jobs, settings, signal: closing.signal }));
   };
   let hasStarted = false;
   const warming = new Map<string, Promise<SuggestionList>>();
@@ -65,9 +63,7 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
     return suggestions;
   };
   const suggest = (id: string): Promise<SuggestionList> => {
-    const running = warming.get(id) ?? warmUp(id).finally(() => warming.delete(id));
-    warming.set(id, running);
-    return running;
+    return warming.getOrInsertComputed(id, () => warmUp(id).finally(() => warming.delete(id)));
   };
   return {
     suggest,

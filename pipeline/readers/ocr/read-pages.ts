@@ -5,9 +5,9 @@ import { type OcrLanguage, ocrLanguageOf } from '#pipeline/system/config/ocr-lan
 import { type EngineChoice, EngineNeeded } from '#pipeline/system/config/ocr-models/engine-choice.ts';
 import { hasPaddleModels } from '#pipeline/system/config/ocr-models/installed.ts';
 import { ocrStages } from '#pipeline/system/config/ocr-version.ts';
+import { checkedForCovers } from '../earlier/covered-words.ts';
 import { cachedOrNew, cachedPage, isCacheable } from './cache.ts';
 import type { OcrContext } from './context.ts';
-import { checkedForCovers } from './covers/earlier-pages.ts';
 import { withFraktur } from './fraktur.ts';
 import { languagesOf } from './language-choice.ts';
 import { failedPage, type OcrPage } from './ocr-page.ts';
@@ -76,9 +76,7 @@ function tesseractReader(scan: Scan, context: OcrContext): PageReader {
   };
   return (page, languages) => {
     const key = `${page} ${languages.join('+')}`;
-    const result = results.get(key) ?? read(page, languages);
-    results.set(key, result);
-    return result;
+    return results.getOrInsertComputed(key, () => read(page, languages));
   };
 }
 

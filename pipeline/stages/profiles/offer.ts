@@ -24,9 +24,7 @@ const hashes = new WeakMap<Profile, string>();
 
 /** SHA-256 of `profileJson`. */
 export function profileHash(profile: Profile): string {
-  const digest = hashes.get(profile) ?? hash('sha256', profileJson(profile));
-  hashes.set(profile, digest);
-  return digest;
+  return hashes.getOrInsertComputed(profile, () => hash('sha256', profileJson(profile)));
 }
 
 /** A stored profile keeps the hash of its stored bytes, even if a later release would serialise it differently. */

@@ -1,10 +1,10 @@
 // Decides which record and which failure of a document are current. This rule exists nowhere else.
 
+import { inLoggedOrder } from '../earlier/logged-order.ts';
 import { isKey, partsOfKey } from '../objects/keys.ts';
 import type { Store, StoredObject } from '../objects/store.ts';
 import { type Damage, damagedInputs, leftovers } from './damage.ts';
 import { type History, parseHistory } from './history.ts';
-import { inLoggedOrder } from './logged-order.ts';
 import { baseVersion, inputsOfVersion, withoutInputs } from './versions.ts';
 
 interface ResultRef extends StoredObject {

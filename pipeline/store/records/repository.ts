@@ -5,6 +5,7 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import type { Failure } from '#schemas/failure.ts';
 import { type MinutesRecord, minutesRecord } from '#schemas/record.ts';
+import { parseResult } from '../earlier/migrations.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
 import { canonicalJson } from './canonical-json.ts';
@@ -15,7 +16,6 @@ import { readHistory } from './history.ts';
 import { historyObjects } from './history-listing.ts';
 import { mergeById } from './listing.ts';
 import { type ListedMeeting, readMeetings } from './manifest.ts';
-import { parseResult } from './migrations.ts';
 import { baseVersion, inputsOfVersion } from './versions.ts';
 import { inVolume, readVolume, type Volume } from './volumes.ts';
 

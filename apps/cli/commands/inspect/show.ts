@@ -14,7 +14,7 @@ import { notice, print, printJson } from '#apps/cli/terminal.ts';
 import { unmatchedNotice } from '#apps/cli/views/report-view.ts';
 import { showTaskWarnings } from '#apps/cli/warnings.ts';
 import type { ResultOf } from '#operations/tasks/registry.ts';
-import { parseResult } from '#pipeline/store/records/migrations.ts';
+import { parseResult } from '#pipeline/store/earlier/migrations.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { errnoOf, isCorruption } from '#pipeline/system/system-errors.ts';
 

@@ -35,8 +35,7 @@ export function candidatesIn(span: Span, scope: ItemScope): Candidate[] {
   const { text } = scope.segmented.layout;
   const whole = { start: text.lastIndexOf('\n', span.start) + 1, end: text.indexOf('\n', span.end - 1) };
   return paragraphsOf(scope, { ...whole, end: whole.end < 0 ? text.length : whole.end }).flatMap((paragraph) => {
-    const found = known.get(paragraph.start) ?? inParagraph(paragraph, scope);
-    known.set(paragraph.start, found);
+    const found = known.getOrInsertComputed(paragraph.start, () => inParagraph(paragraph, scope));
     return found.filter((each) => overlap(each, span) > 0);
   });
 }

@@ -59,9 +59,9 @@ function each<Item, Value>(items: readonly Item[], run: (item: Item) => Promise<
 const completing = new WeakMap<Store, Promise<void>>();
 
 function completeIndex(store: Store): Promise<void> {
-  const running = completing.get(store) ?? addEarlierDocuments(store).finally(() => completing.delete(store));
-  completing.set(store, running);
-  return running;
+  return completing.getOrInsertComputed(store, () =>
+    addEarlierDocuments(store).finally(() => completing.delete(store)),
+  );
 }
 
 /** Their paths are in the run logs, and their files in their PDFs. */

@@ -48,8 +48,7 @@ function poolsByOptions(usual: Configuration, open: (configuration: Configuratio
     size: first.size,
     run({ configuration = usual, ...task }) {
       const key = sortedJson(configuration);
-      const pool = pools.get(key) ?? open(configuration);
-      pools.set(key, pool);
+      const pool = pools.getOrInsertComputed(key, () => open(configuration));
       return pool.run(task);
     },
     async close() {

@@ -32,8 +32,7 @@ export async function openQueuePool(
     configuration = defaultConfiguration,
   }: Task): Promise<Result | null> {
     const { version } = buildWith(configuration);
-    const queues = byVersion.get(version) ?? openQueues({ redis, place, version, patient: false });
-    byVersion.set(version, queues);
+    const queues = byVersion.getOrInsertComputed(version, () => openQueues({ redis, place, version, patient: false }));
     if ((await queues.workers()) === 0) return null;
     await storeOriginal(store, original);
     const { sha256: id, name } = original;

@@ -91,7 +91,5 @@ const cmykSpaces = new WeakMap<PdfObjects, string>();
 /** The output intent is RGB, so CMYK needs a profile of its own. */
 function cmykSpace(pdf: PdfObjects): string {
   const file = fileURLToPath(import.meta.resolve('pdfjs-dist/iccs/CGATS001Compat-v2-micro.icc'));
-  const space = cmykSpaces.get(pdf) ?? `[/ICCBased ${addCompressed(pdf, readFileSync(file), '/N 4')}]`;
-  cmykSpaces.set(pdf, space);
-  return space;
+  return cmykSpaces.getOrInsertComputed(pdf, () => `[/ICCBased ${addCompressed(pdf, readFileSync(file), '/N 4')}]`);
 }

@@ -81,8 +81,9 @@ const longestOf = new WeakMap<readonly TranscribedLine[], number>();
 /** The longest of the lines fills the area, so that a heading stays short. */
 function slice([x, y, width, height]: Box, line: TranscribedLine, lines: readonly TranscribedLine[]): Box {
   const lengthOf = ({ words }: TranscribedLine): number => words.reduce((sum, { text }) => sum + text.length + 1, 0);
-  const longest = longestOf.get(lines) ?? lines.reduce((most, other) => Math.max(most, lengthOf(other)), 1);
-  longestOf.set(lines, longest);
+  const longest = longestOf.getOrInsertComputed(lines, () =>
+    lines.reduce((most, other) => Math.max(most, lengthOf(other)), 1),
+  );
   const step = Math.min(height / lines.length, 2 * assumedHeight);
   return [x, y + lines.indexOf(line) * step, (width * lengthOf(line)) / longest, step];
 }

@@ -8,8 +8,7 @@ const maxEntries = 200;
 const caches = new WeakMap<Engine, Map<string, readonly HocrLine[]>>();
 
 export function withCache(engine: Engine): Engine {
-  const cache = caches.get(engine) ?? new Map<string, readonly HocrLine[]>();
-  caches.set(engine, cache);
+  const cache = caches.getOrInsertComputed(engine, () => new Map<string, readonly HocrLine[]>());
   return {
     async read(image, resolution, languages, options) {
       const key = JSON.stringify([hash('sha256', image.pixels), image.width, resolution, languages, options]);

@@ -1,5 +1,5 @@
 // Registers migrations from two fictional older schemas. Preload it to simulate schema bumps.
-import { migrations } from '#pipeline/store/records/migrations.ts';
+import { migrations } from '#pipeline/store/earlier/migrations.ts';
 
 migrations.minutes.unshift(
   { from: '0.8.0', to: '0.9.0', migrate: ({ points, ...rest }) => ({ ...rest, agenda: points }) },

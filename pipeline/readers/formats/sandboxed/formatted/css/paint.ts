@@ -48,9 +48,7 @@ const maxBackgrounds = 16;
 const paints = new WeakMap<Style, Paint>();
 
 export function paintOf(style: Style): Paint {
-  const paint = paints.get(style) ?? paintWithin(style, style.parent ? paintOf(style.parent) : canvas);
-  paints.set(style, paint);
-  return paint;
+  return paints.getOrInsertComputed(style, () => paintWithin(style, style.parent ? paintOf(style.parent) : canvas));
 }
 
 function paintWithin({ values, parent }: Style, outer: Paint): Paint {

@@ -33,9 +33,9 @@ export async function readDocx(bytes: Buffer, revision?: RevisionOptions): Promi
   const references = new Map<string, string | undefined>();
   const margin = (key: string): Margin => {
     const id = references.get(key);
-    const story = stories.get(id) ?? withMarkings(reader.read(childrenOf(parts.margins.get(id)), isRevision));
-    stories.set(id, story);
-    return story;
+    return stories.getOrInsertComputed(id, () =>
+      withMarkings(reader.read(childrenOf(parts.margins.get(id)), isRevision)),
+    );
   };
   const blocks: Block[] = [];
   const sections: Section[] = [];

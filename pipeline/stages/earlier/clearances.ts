@@ -11,7 +11,7 @@ import { orCorruption } from '#pipeline/system/system-errors.ts';
 import type { SeenPage } from '#schemas/edits/clearance.ts';
 import type { Change } from '#schemas/edits/correction.ts';
 import type { DocumentInput, MeetingRange } from '#schemas/edits/input.ts';
-import { overlaps } from './routing.ts';
+import { overlaps } from '../edits/routing.ts';
 
 /** The first release whose clearances list their words. */
 const firstListing = '0.6.0';

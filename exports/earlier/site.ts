@@ -1,9 +1,9 @@
 // Adds to the history what only the pages of the site's folder still tell, as when an earlier release built it.
 import fs from 'node:fs';
 import path from 'node:path';
-import { siteFiles } from '../folder/site-folder.ts';
-import { firstPageOf, kindOf, nameAnchor } from './anchors.ts';
-import type { Address, History, ShownName } from './history.ts';
+import { firstPageOf, kindOf, nameAnchor } from '../site/addresses/anchors.ts';
+import type { Address, History, ShownName } from '../site/addresses/history.ts';
+import { siteFiles } from '../site/folder/site-folder.ts';
 
 const meetingLink = /href="[./]{1,9}meetings\/([0-9a-f]{16})\.html(#[^"]{1,200})?"/g;
 const heading = /<h1[^>]{0,50}>([^<]{1,2000})<\/h1>/;

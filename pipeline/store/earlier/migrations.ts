@@ -5,8 +5,8 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Failure, failure } from '#schemas/failure.ts';
 import { type MinutesRecord, minutesRecord, schemaVersion } from '#schemas/record.ts';
 import { parseStored } from '../objects/json.ts';
-import { withStoredConfirmations } from './confirmations.ts';
-import { isNewer } from './versions.ts';
+import { withStoredConfirmations } from '../records/confirmations.ts';
+import { isNewer } from '../records/versions.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 

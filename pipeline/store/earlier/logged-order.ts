@@ -1,7 +1,7 @@
 // Orders the results of a document by the run logs. Stores of format 1 have no other history.
 
 import type { Store } from '../objects/store.ts';
-import { runEvents } from './run-log.ts';
+import { runEvents } from '../records/run-log.ts';
 
 /** ISO time of the last request, by `<id>/<version>`. */
 type RequestTimes = ReadonlyMap<string, string>;
@@ -15,8 +15,7 @@ const reprocessing: ReadonlySet<string> = new Set(['retry', 'reextract']);
 /** Most recently requested first. Versions that no log mentions follow, in descending order of name. */
 export async function inLoggedOrder(store: Store, id: string, versions: readonly string[]): Promise<string[]> {
   if (versions.length < 2) return [...versions];
-  const loading = cache.get(store) ?? requestTimes(store);
-  cache.set(store, loading);
+  const loading = cache.getOrInsertComputed(store, () => requestTimes(store));
   const times = await loading.catch((error: unknown) => {
     cache.delete(store);
     throw error;

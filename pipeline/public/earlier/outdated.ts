@@ -23,12 +23,10 @@ export async function needsReextraction(store: Store, { file, extraction }: Minu
   // Forced OCR replaces a transcription, but not its redactions.
   const mayBeRedacted = isTranscribed || extraction.coverage.ocrPages > 0;
   const mayBeText = file.producer === null && !isTranscribed && !isNewer(releases.typeset, pipelineVersion);
-  const known = verdicts.get(store) ?? new Map<string, Promise<boolean>>();
-  verdicts.set(store, known);
+  const known = verdicts.getOrInsertComputed(store, () => new Map<string, Promise<boolean>>());
   const cached = (check: typeof missesRedactions): Promise<boolean> => {
     const key = `${file.sha256} ${check.name}`;
-    const verdict = known.get(key) ?? check(store, file.sha256);
-    known.set(key, verdict);
+    const verdict = known.getOrInsertComputed(key, () => check(store, file.sha256));
     return verdict.catch((error: unknown) => {
       known.delete(key);
       if (error instanceof MinutebookError && error.row.retry !== 'backoff') return true;

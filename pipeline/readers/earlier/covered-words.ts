@@ -1,10 +1,10 @@
 // Checks a page that an earlier release has read for the covered words which that release did not notice.
 import type { Original } from '#pipeline/store/originals/original.ts';
-import { cachedOrNew } from '../cache.ts';
-import type { OcrContext } from '../context.ts';
-import type { OcrPage, OcrWord } from '../ocr-page.ts';
-import type { OcrRequest } from '../request.ts';
-import { withCoversWithheld, wordsToCheck } from './withheld.ts';
+import { cachedOrNew } from '../ocr/cache.ts';
+import type { OcrContext } from '../ocr/context.ts';
+import { withCoversWithheld, wordsToCheck } from '../ocr/covers/withheld.ts';
+import type { OcrPage, OcrWord } from '../ocr/ocr-page.ts';
+import type { OcrRequest } from '../ocr/request.ts';
 
 export interface CheckedPage {
   /** With the same words, so that its corrections still apply. If the check fails, it has failed too, and has none. */
