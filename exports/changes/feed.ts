@@ -30,6 +30,8 @@ export interface ChangeFeed {
   withFailures(cursor: string | null, limit?: number): Promise<ChangePage<Change | FailureChange>>;
   /** All changes since a cursor, page after page. */
   eachSince(cursor: string | null): AsyncIterable<Change>;
+  /** The same after a call of `head`: it reads the journal as it is, and does not list the store. */
+  eachEntered(cursor: string): AsyncIterable<Change>;
   /**
    * The cursor behind all that the store holds now. Public output passes `publicStore` here or to `since`, so that a
    * document also counts as changed when it is held or released.
@@ -76,6 +78,13 @@ export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
     withFailures: (cursor, limit) =>
       read(cursor, limit, { failures: true }, (at, entry) => changeOrFailureOf(store, at, entry)),
     eachSince: (cursor) => eachChange(since, cursor),
+    async *eachEntered(cursor) {
+      const name = await feedName(store);
+      for await (const { number, entry } of entriesAfter(store, numberOf(cursor, name))) {
+        const change = changeOf(cursorOf(name, number), entry);
+        if (change) yield change;
+      }
+    },
     async head(publicStore) {
       await update({ publicStore, trustsCheck: true });
       const name = await feedName(store).catch(tolerateReadOnly);

@@ -34,7 +34,7 @@ export interface DatasetState {
   readonly counts: Readonly<Record<string, number>>;
 }
 
-/** A Frictionless Data Package with a resource for each file: https://datapackage.org/standard/data-package/ */
+/** A Frictionless Data Package with a resource for each file: https://specs.frictionlessdata.io/data-package/ */
 export function dataPackage(state: DatasetState, { sent }: Progress): Uint8Array {
   const resources = [...sent.keys()]
     .filter((path) => path !== packageName)
@@ -42,6 +42,8 @@ export function dataPackage(state: DatasetState, { sent }: Progress): Uint8Array
     .map((path) => ({
       name: path.replace(/\.\w+$/, '').replaceAll('/', '-'),
       path,
+      // Frictionless would take a JSON Schema for a Table Schema, and each null in Parquet for a wrong number.
+      type: 'file',
       bytes: sent.get(path)?.size,
       hash: `sha256:${sent.get(path)?.sha256}`,
     }));

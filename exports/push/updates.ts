@@ -45,7 +45,7 @@ export interface Update {
 }
 
 export function pendingChanges(feed: ChangeFeed, cursor: string): Promise<PendingChange[]> {
-  return Array.fromAsync(feed.eachSince(cursor), ({ changed: _, ...change }) => change);
+  return Array.fromAsync(feed.eachEntered(cursor), ({ changed: _, ...change }) => change);
 }
 
 /** Stands for a document whose record is the same, but whose placement has changed. It leaves the cursor where it is. */

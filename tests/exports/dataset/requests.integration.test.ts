@@ -16,9 +16,9 @@ import { jsonIn } from './reader.ts';
 const sizes = [10, 100];
 
 const minutes = (number: number) =>
-  meeting(number % 100, board, {
+  meeting(number, board, {
     name: `minutes-${number}`,
-    organization: `Club ${'abcdefghij'[Math.floor(number / 1000)]}${'klmnopqrst'[Math.floor(number / 100) % 10]}ington`,
+    date: new Date(Date.UTC(1960, 0, 7 * number + 1)).toISOString().slice(0, 10),
     items: [item(1, `Plot ${number}`)],
   });
 
