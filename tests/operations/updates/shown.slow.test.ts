@@ -1,5 +1,5 @@
 // A file from the web is public only while its publisher shows its words, however it is taken back.
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { everyText } from '../../exports/site/publishing.ts';
 import { sitePage, startCouncilSite } from '../../servers/council-site.ts';
 import { danishMeetings, startFirstAgenda } from '../../servers/firstagenda.ts';
@@ -18,11 +18,14 @@ async function published(files: Record<string, Wording>, validators: 'both' | 'd
   return { ...clerk, council, put, shows };
 }
 
-function passDays(days: number): void {
-  const now = Date.now() + days * 86_400_000;
-  vi.useFakeTimers({ now, toFake: ['Date'], shouldAdvanceTime: true, advanceTimeDelta: 1 });
-  onTestFinished(() => void vi.useRealTimers());
-}
+const day = 86_400_000;
+const passDays = (days: number) => vi.setSystemTime(Date.now() + days * day);
+
+// With a clock that is ahead of its files, a store sweeps those away that are still being written.
+beforeEach(() => {
+  vi.useFakeTimers({ now: Date.now() - 400 * day, toFake: ['Date'], shouldAdvanceTime: true, advanceTimeDelta: 1 });
+  return () => void vi.useRealTimers();
+});
 
 it('takes any answer but the file for a take-down once its link has gone, and only then', async () => {
   const { council, put, shows, update } = await published({ a: december, b: january });
