@@ -5,7 +5,8 @@ import { isDay } from './akoma-ntoso/moments.ts';
 const clockTime = /^(?:[01]\d|2[0-3]):[0-5]\d$/;
 
 /** Throws a RangeError unless it is an IANA time zone. */
-export const checkTimeZone = (timeZone: string): unknown => new Intl.DateTimeFormat('en', { timeZone });
+export const canonicalTimeZone = (timeZone: string): string =>
+  new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
 
 /** Midnight if no time is printed. */
 export function meetingStart({ date, startTime }: Meeting, timeZone?: string): string | null {

@@ -112,7 +112,7 @@ export class Outputs {
     };
     try {
       if (!lane.child?.isAlive()) lane.child = forkChild<PublisherMethods>(programPath('publisher'), { exitError });
-      const input = { kinds: [...lane.kinds], logs: followsLogs ? 'follow' : 'restart' } as const;
+      const input = { kinds: [...lane.kinds], logs: followsLogs ? ('follow' as const) : ('restart' as const) };
       const results = await lane.child.call('updateOutputs', { address, catalogue: catalogue.file(), jobs, input });
       this.#error = undefined;
       for (const { place, problems } of results)

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { parseFilter } from '#catalogue/filter.ts';
 import { parseBagField } from '#exports/bagit/bag-info.ts';
-import { checkTimeZone } from '#exports/date-time.ts';
+import { canonicalTimeZone } from '#exports/date-time.ts';
 import { checkSelection, type ExportSummary, exportStore } from '#exports/export.ts';
 import { allFormats, exportFormats } from '#exports/formats.ts';
 import { exportWorkbookFile, isWorkbookFile } from '#exports/office/workbook-file.ts';
@@ -22,7 +22,7 @@ const flag = z.boolean().default(false);
 
 const timeZone = z.string().transform((text, context) => {
   try {
-    return checkTimeZone(text.trim()).resolvedOptions().timeZone;
+    return canonicalTimeZone(text.trim());
   } catch {
     context.addIssue('It must be an IANA time zone such as Europe/Copenhagen');
     return z.NEVER;

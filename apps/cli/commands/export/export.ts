@@ -11,7 +11,7 @@ import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
 import { settingsOf } from '#apps/cli/settings.ts';
 import { counted, print, printJson } from '#apps/cli/terminal.ts';
 import { showTaskWarnings } from '#apps/cli/warnings.ts';
-import { checkTimeZone } from '#exports/date-time.ts';
+import { canonicalTimeZone } from '#exports/date-time.ts';
 import type { ExportSummary } from '#exports/export.ts';
 import { allFormats } from '#exports/formats.ts';
 import { unknownAddress } from '#exports/oparl/addresses.ts';
@@ -88,7 +88,7 @@ export function addExport(program: Command): void {
 
 function timeZoneFrom(text: string): string {
   try {
-    return checkTimeZone(text.trim()).resolvedOptions().timeZone;
+    return canonicalTimeZone(text.trim());
   } catch {
     throw new InvalidArgumentError('It must be an IANA time zone such as Europe/Copenhagen.');
   }
