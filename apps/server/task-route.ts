@@ -54,7 +54,7 @@ export function addTaskRoute<Name extends TaskName, Params = None, Query = None,
       const given = Object.assign({}, body && request.body, query && request.query, params && request.params);
       const input = {
         ...(route.input?.(given as never) ?? given),
-        ...(isPublicRequest(request) && { public: true }),
+        ...(hasPublicView && isPublicRequest(request) && { public: true }),
         ...(route.hasAuthor && { author: authorOf(request) }),
       };
       const result = await archive.run(route.task, input as InputOf<Name>);

@@ -1,5 +1,5 @@
 // The instructions for the model. Raise the version after any change here, to the answer schema or to the block format,
-// keep the old wording in `earlier-prompts.ts`, and have the benchmark's requests answered again.
+// keep the old wording in `assist/earlier/prompts.ts`, and have the benchmark's requests answered again.
 
 export const promptVersion = 6;
 

@@ -18,8 +18,8 @@ function meeting(number: number, organization: string | null, folder: string, to
   return { ...record, file: { ...record.file, path: `${folder}/${number}.pdf` } };
 }
 
-const series = (organization: string, folder: string, first = 0) =>
-  Array.from({ length: 24 }, (_, at) => meeting(first + at, organization, folder));
+const series = (organization: string, folder: string, first = 0, town?: string) =>
+  Array.from({ length: 24 }, (_, at) => meeting(first + at, organization, folder, town));
 
 const [elm, oakridge] = [series('Town of Elm', 'Elm/Council'), series('Town of Oakridge', 'Oakridge/Council')];
 
@@ -28,6 +28,8 @@ it.each([
   ['a nameless file in the folder of one', [meeting(30, null, 'Elm/Other')], [24, 25]],
   ['a nameless file beside both', [meeting(30, null, 'Other')], [49]],
   ['the name of one in the folder of the other', [meeting(30, 'Town of Elm', 'Oakridge/Council')], [49]],
+  ['another name with the members of one', series('Rowing Club of Ashby', 'Ashby', 0, 'Elm'), [24, 48]],
+  ['a nameless copy in the folder of the other', [meeting(3, null, 'Oakridge/Copies', 'Elm')], [49]],
   ['a later series, which may be either under a new name', series('Town of Ashby', 'Ashby', 40), [72]],
 ])('divides %s', async (_, more, sizes) => {
   const file = await catalogueOf(...elm, ...oakridge, ...more);

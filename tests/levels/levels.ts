@@ -69,7 +69,7 @@ export const lanes: Readonly<Record<string, Level>> = {
       'evaluation/letters',
     ],
     sources: [
-      'pipeline/{readers/ocr,readers/pdf,system/config/ocr-models,system/processes}/**',
+      'pipeline/{readers/earlier,readers/ocr,readers/pdf,system/config/ocr-models,system/processes}/**',
       'sources/ocr-models.ts',
       'pipeline/{stages/edits/kept-scans,stages/ocr,jobs/workers/engine-offer}.ts',
       'extractors/{judgement,layout,spelling}/**',
@@ -140,6 +140,7 @@ export const lanes: Readonly<Record<string, Level>> = {
     sources: [
       '{catalogue,extractors,fixtures/stores,operations/upgrade,schemas}/**',
       'operations/tasks/upgrade.ts',
+      '**/earlier/*',
       'pipeline/{public,stages/edits,store,system/config}/**',
     ],
   },

@@ -4,9 +4,11 @@
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { type Match, mergeGroups } from './clusters.ts';
+import { haveSameText, mayBeSameBody } from './evidence.ts';
+import { areConsecutive } from './folders.ts';
 import { hasOrganization, keyOf } from './organization-names.ts';
 import { namesDiffer, type Profile, profileOf } from './profiles.ts';
-import { overlapInTime } from './series.ts';
+import { shareSomeMembers } from './series.ts';
 
 type Group = readonly Signature[];
 
@@ -19,7 +21,7 @@ export function domainsOf(meetings: Group): readonly Group[] {
   const printed = folders.filter((own) => own.some(({ supplied }) => !supplied.organization));
   let domains = joined(
     meetings.map((meeting) => [meeting]),
-    [...names, ...printed],
+    [...names, ...printed, ...namedCopies(meetings)],
   );
   const profiles = new WeakMap<Group, Profile>();
   const profileIn = (domain: Group): Profile => profiles.getOrInsertComputed(domain, profileOf);
@@ -32,13 +34,33 @@ export function domainsOf(meetings: Group): readonly Group[] {
     const trees = [...Map.groupBy(meetings, above)].flatMap(([folder, own]) => (open.has(folder) ? [own] : []));
     domains = joined(domains, trees);
   }
-  // One that follows the other may be the same under a new name.
-  const areApart = (one: Group, other: Group): boolean =>
-    namesDiffer(profileIn(one), profileIn(other)) && overlapInTime(endsOf(one), endsOf(other));
   const pairs = domains.flatMap((one, at) =>
-    domains.slice(at + 1).flatMap((other) => (areApart(one, other) ? [] : [[...endsOf(one), ...endsOf(other)]])),
+    domains
+      .slice(at + 1)
+      .flatMap((other) =>
+        areApart(profileIn(one), profileIn(other)) ? [] : [[...one.slice(0, 1), ...other.slice(0, 1)]],
+      ),
   );
   return joined(domains, pairs);
+}
+
+/** One that follows the other, or has its members, may be the same under another name. */
+const areApart = (one: Profile, other: Profile): boolean =>
+  namesDiffer(one, other) &&
+  !areConsecutive(one.series.meetings, other.series.meetings) &&
+  !shareSomeMembers(one.series, other.series);
+
+/** Each meeting that prints no name with its copies that do. Only versions in one organization share their masks. */
+function namedCopies(meetings: Group): Group[] {
+  const { named = [], nameless = [] } = Object.groupBy(meetings, (one) =>
+    hasOrganization(one) ? 'named' : 'nameless',
+  );
+  const days = Map.groupBy(named, ({ date }) => date);
+  days.delete(null);
+  return nameless.map((one) => [
+    one,
+    ...(days.get(one.date) ?? []).filter((other) => mayBeSameBody(one, other) && haveSameText(one, other)),
+  ]);
 }
 
 const isLarge = ({ length }: Group): boolean => length >= rules.sampledMeetings;
@@ -48,12 +70,6 @@ const pathOf = (meeting: Signature | undefined): string[] => meeting?.folder.spl
 /** Most of its meetings print one name. */
 const hasOneName = (domain: Group): boolean =>
   [...Map.groupBy(domain, keyOf)].some(([key, own]) => key !== '' && 2 * own.length > domain.length);
-
-/** Its first and last dated meeting, or any if it has none. */
-function endsOf(domain: Group): Group {
-  const first = domain.find(({ date }) => date !== null);
-  return [...(first ? [first] : []), ...domain.slice(-1)];
-}
 
 /** Joins the groups that have meetings in one of the `ties`. */
 function joined(groups: readonly Group[], ties: readonly Group[]): readonly Group[] {
