@@ -82,10 +82,12 @@ export async function measurePoints(
       };
     },
   );
-  const [now, committed] = [figuresOf(scores), figuresOf(readLines(pointsName, 'scores', fileScores))];
+  const earlier = readLines(pointsName, 'scores', fileScores);
+  const [now, committed] = [figuresOf(scores), figuresOf(earlier)];
   if (write) writeLines(pointsName, 'scores', scores);
   const line = (name: string, { points, unusual, reversed }: typeof now): string =>
     `${name}: points ${points.toFixed(1)}, refused or put off ${unusual.toFixed(1)}, of those shown as passed ${reversed}`;
+  if (earlier.length === 0) return { lines: [line('Danish councils', now)], holds: true };
   const hasFallen = now.points < committed.points - maxLoss || now.unusual < committed.unusual - 2 * maxLoss;
   const holds = write || !(hasFallen || now.reversed > committed.reversed + 1);
   return {
