@@ -17,7 +17,8 @@ import { type Answering, answerOf, followsRefusal, onlyAnswers, stepsOf } from '
 interface Answer {
   readonly verdict: Verdict;
   readonly points: readonly Span[];
-  readonly outcome: Outcome;
+  /** The table of outcomes has the last word. */
+  readonly proposed: Outcome;
 }
 
 export function runDecisions(verdicts: readonly Verdict[], answering: Answering): DecisionAnnotation[] | undefined {
@@ -36,7 +37,7 @@ export function runDecisions(verdicts: readonly Verdict[], answering: Answering)
   );
   const isUndivided = answering.points.length === 1;
   const decisions = runs.map((run) => {
-    const outcomes = run.map(({ outcome }) => outcome);
+    const outcomes = run.map(({ proposed }) => proposed);
     const outcome = outcomes.find((each) => each === 'adopted-amended') ?? outcomes.find((each) => each !== 'noted');
 
     // A recommendation whose points were not told apart is the text of none of several runs.
@@ -81,7 +82,7 @@ function answersOf(verdicts: readonly Verdict[], answering: Answering): Answer[]
       : (clause?.meaning ?? unstated(verdict, answering));
     // A clerk who writes "recommended" of one point means "approved" of another.
     const isAdvice = carried.has(stated) && !isDifferent && awaitsSuperior([verdict], recommendation, item, draft);
-    return [{ verdict, points, outcome: isAdvice ? 'recommended' : stated }];
+    return [{ verdict, points, proposed: isAdvice ? 'recommended' : stated }];
   });
 }
 
@@ -101,10 +102,10 @@ function unstated(verdict: Verdict, { item, draft }: Answering): Outcome {
 
 /** A point that only asked to be noted has passed by being noted. */
 function goTogether(run: readonly Answer[], next: Answer, { draft }: Answering): boolean {
-  const groupOf = ({ outcome, points }: Answer): string => {
+  const groupOf = ({ proposed, points }: Answer): string => {
     const isAsked =
       points.length > 0 && points.every((each) => outcomeIn(draft.segmented, [each])?.outcome === 'noted');
-    return outcome === 'noted' && isAsked ? 'as asked' : carried.has(outcome) ? 'adopted' : outcome;
+    return proposed === 'noted' && isAsked ? 'as asked' : carried.has(proposed) ? 'adopted' : proposed;
   };
   const groups = new Set([...run, next].map(groupOf));
   return (
