@@ -68,7 +68,9 @@ export function hasOwnHeading(text: RowText, header: Header, current: Header): b
     heading.some((row) => !row.isRunning && !isProse(row) && mentions('minutes', row.folded, text.lexicon)) &&
     [header, current].every(({ rows }) => rows.some((row) => isAttendance(row, text.lexicon))) &&
     hasOtherTitle(text, header, current) &&
-    !isResumed(text, header)
+    !isResumed(text, header) &&
+    ![current, header].some((each) => isMarkedClosed(text, each)) &&
+    !isStillClosed(text, header, current)
   );
 }
 

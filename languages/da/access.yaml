@@ -117,4 +117,5 @@ codeLabels: [cvr, cpr, konto, reg, faktura, sag, journal, j, police, forsikring,
   kontrakt, lån, måler, dok, dokument, matr, matrikel, ejendom, bfe, bbr, projekt, serie, reference, ref, iban]
 phoneCountries: [dk]
 genitives: []
-ends: ['[og] (slut|sluttet|afsluttet|genåbnet) [kl|kl.]']
+starts: ['(start|begyndt|startet) [kl|kl.]']
+ends: ['[og] (slut|sluttet|afsluttet) [kl|kl.]']

@@ -45,8 +45,7 @@ changes:
   - attended: ['{name} (deltog|var til stede|var tilstede) kun (i|under|ved|til) <item>']
   - missed: ['{name} (var|er|erklærede sig|blev erklæret) inhabil* … og (forlod|forlader|deltog ikke)']
 turns:
-  - recusal: [inhabil*,
-      habilitet*, interessekonflikt*, personlig* interesse*]
+  - recusal: [inhabil*]
   - departure: ['(til|indtil|frem til) (punkt|pkt.|pkt|sag) #']
 returns: [(kom|kommer|vendte|vender) tilbage, (var|er) tilbage, genindtrådte, genindtræder,
   '(indtrådte|indtræder|deltog|deltager|[kom|trådte] ind|ankom) [i mødet] igen']
@@ -54,3 +53,5 @@ attendedFor: ['[deltog|deltager|til stede|tilstede] [kun] (under|i|ved|til)', ku
 itemWords: [punkter, sag nr., punkt nr.]
 inPerson: [fysisk, personligt, fysisk fremmøde]
 sitting: [består … af, (ser|så) … således ud, (er|var) … sammensat, ikke på valg]
+interests: [habilitet*, interessekonflikt*, personlig* interesse*]
+standingOffices: [sekretær]

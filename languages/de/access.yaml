@@ -96,4 +96,5 @@ codeLabels: [az, aktenzeichen, geschäftszeichen, kassenzeichen, akten, konto, b
   police, policen, schaden, vertrag, auftrag, kunden, mitglieds, darlehen, zähler, serien, iban]
 phoneCountries: [de, at, ch]
 genitives: [es, ens]
+starts: ['beginn [um]']
 ends: ['[und] (ende|beendet) [um]']

@@ -53,8 +53,7 @@ changes:
       '{name} (ist|war) (bei|zu|für) <item> … wegen befangenheit']
   - arrival: ['{name} (betritt|betrat) [wieder] den (sitzungssaal|sitzungsraum|raum|saal)']
 turns:
-  - recusal: [befangen*, ausstand,
-      mitwirkungsverbot*, ausschließungsgr*, persönlich* beteilig*, interessenkonflikt*, sonderinteresse*, widerstreit*]
+  - recusal: [befangen*, ausstand]
   - absence: [ohne]
   - arrival: ['ab tagesordnungspunkt #']
   - departure: ['bis [zum|zu] (top|punkt|tagesordnungspunkt) #']
@@ -64,3 +63,5 @@ attendedFor: ['[anwesend] [nur] (zu|bei|für|während|von) [den|dem]', nur]
 itemWords: [pkt., top (ö|n)]
 inPerson: [in präsenz, persönlich, vor ort]
 sitting: [besteht … aus, setzt sich … zusammen, (bleiben|bleibt) im amt]
+interests: [mitwirkungsverbot*, ausschließungsgr*, persönlich* beteilig*, interessenkonflikt*, sonderinteresse*, widerstreit*]
+standingOffices: [vorsitz*, schriftführ*]

@@ -186,4 +186,5 @@ codeLabels: [account, acct, invoice, cheque, check, case, docket, file, ref, ref
   charity, registration, vat, abn, iban, isbn, serial]
 phoneCountries: [gb, us, ie, au, nz]
 genitives: []
-ends: ['[and] [time] (exited|exit|ended|end|out|came out|concluded|returned|reconvened) [at]']
+starts: ['[time] (entered|in|began|start|started) [at]']
+ends: ['[and] [time] (exited|exit|ended|end|out|came out|concluded) [at]']

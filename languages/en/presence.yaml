@@ -59,8 +59,7 @@ changes:
   - recusal: ['{name} (were|is) recused', '{name} recused themselves']
   - arrival: ['{name} (attended|was present|joined) from <item>']
 turns:
-  - recusal: [recus*, conflict of interest, (declar*|disclos*) … interest*, (pecuniary|prejudicial) interest*,
-      conflict, conflicts, (personal|financial|registrable|registerable|disclosable) interest*, (an|his|her|their) interest]
+  - recusal: [recus*, conflict of interest, (declar*|disclos*) … interest*, (pecuniary|prejudicial) interest*]
   - absence: ['absent from [agenda] (item|items) #', out of the room]
   - arrival: ['from [agenda] (item|minute) #']
   - departure: ['(up to|up until) [and including] [agenda] (item|minute) #', 'till item #']
@@ -70,3 +69,5 @@ attendedFor: ['[present|attended|attending|in attendance] [only] for', '[present
 itemWords: [agenda (item|items), '(minute|minutes) [no.|nos.]']
 inPerson: [in person, in-person]
 sitting: [consist* of, '(is|are) [now|therefore] (made up|composed) of', (sitting|continuing|remaining|current) (members|directors|trustees|officers|board|committee)]
+interests: [conflict, conflicts, (personal|financial|registrable|registerable|disclosable) interest*, (an|his|her|their) interest]
+standingOffices: ['chair[man|woman|person]', secretary]

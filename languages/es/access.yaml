@@ -74,4 +74,5 @@ codeLabels: [cif, nif, cuenta, factura, expediente, expte, partida, póliza, sin
   referencia, registro, iban]
 phoneCountries: [es, mx]
 genitives: []
+starts: ['inicio [a las]']
 ends: ['[y] (fin|finalizada) [a las]']

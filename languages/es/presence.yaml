@@ -43,11 +43,12 @@ changes:
   - attended: ['{name} (solo|sólo|únicamente) (asiste|asistió) (al|a los) <item>']
   - missed: ['{name} no (participa|participan|participó|interviene|toma parte) en los <item>']
 turns:
-  - recusal: [inhib*, causa de abstención, por tener interés, conflicto de interes*,
-      recus*, interés (directo|personal)]
+  - recusal: [inhib*, causa de abstención, por tener interés, conflicto de interes*]
   - arrival: ['(desde el|a partir del) punto #']
 returns: [reincorpor*, regres*, vuelve, volvió]
 attendedFor: ['[presente|asiste] [solo|sólo] (en|para|durante|a|de|del) [el|los]', solo, sólo]
 itemWords: [(asunto|asuntos), (punto|puntos) (nº|n.º)]
 inPerson: [en persona, presencial]
 sitting: [(está|queda) (compuest*|formad*|integrad*)]
+interests: [recus*, interés (directo|personal)]
+standingOffices: [president*, secretari*]

@@ -70,4 +70,5 @@ caseEndings: ['n', a, ta, tta, na, ksi, lla, lta, lle, ssa, sta, seen, han, hen,
 stemEndings: [se/nen, see/nen, e/i, ee/i, de/si, te/si, kse/s, de/s, aa/as, ii/is, aa/a, ee/e, oo/o, uu/u, yy/y, i/, ii/]
 gradations: [k/kk, p/pp, t/tt, d/t, ll/lt, nn/nt, rr/rt, ng/nk, mm/mp, v/p, /k, j/k, v/k, nk/ng, nt/nn, lt/ll, rt/rr,
   mp/mm, t/d, kk/k, pp/p, tt/t]
+starts: ['alkoi [klo]']
 ends: ['[ja] päättyi [klo]']

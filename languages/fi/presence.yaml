@@ -40,10 +40,11 @@ changes:
   - missed: ['{name} ei osallistunut <item>',
       '{name} (ilmoitti|totesi) … (esteellinen|esteelliseksi|esteellisyyde*) … ja poistui']
 turns:
-  - recusal: [esteelli*, jäävi*,
-      jääv*]
+  - recusal: [esteelli*, jäävi*]
 returns: [palasi, palasivat, (saapui|tuli) takaisin]
 attendedFor: ['[läsnä|paikalla] vain']
 itemWords: ['§:(n|t|ien|ssä|stä|ään|iin)', pykäl*, kohda*, kohtien, kohtaan, asian, asioiden]
 inPerson: [paikan päällä]
 sitting: []
+interests: [jääv*]
+standingOffices: [puheenjohtaja*, sihteeri*]

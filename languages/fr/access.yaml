@@ -76,4 +76,5 @@ codeLabels: [siret, siren, compte, facture, dossier, parcelle, parcelles, cadast
   contrat, marché, permis, référence, réf, tva, iban]
 phoneCountries: [fr, be, ch, ca]
 genitives: []
-ends: ['[et] (fin|reprise) [à]']
+starts: ['début [à]']
+ends: ['[et] fin [à]']

@@ -41,11 +41,12 @@ changes:
   - missed: ["{name} (ne prend|ne prennent|n'a pas pris|ne participe) [pas] [part] (au|aux) [vote du|vote des|votes des] <item>",
       '{name} (quitte|quittent|a quitté|ont quitté) la salle']
 turns:
-  - recusal: [conflit d'intérêt*, déport*, intéressé*,
-      récus*, concerné*]
+  - recusal: [conflit d'intérêt*, déport*, intéressé*]
   - arrival: ['depuis le point #']
 returns: [réintègre, regagne, revient, reviennent, '[est|sont] revenu*', rentre, '[est de|sont de] retour', reprend sa place]
 attendedFor: ['[présent*] [uniquement|seulement] (pour|du|au|aux|des) [le|les|la]', uniquement, seulement]
 itemWords: ['(délibération|question|questions) [n°]']
 inPerson: [en personne, en présentiel]
 sitting: [se compose, est … composé*]
+interests: [récus*, concerné*]
+standingOffices: [président*, secrétaire]

@@ -82,4 +82,5 @@ codeLabels: [kvk, rekening, factuur, zaak, kenmerk, dossier, onderneming, polis,
   kadastraal, referentie, btw, iban]
 phoneCountries: [nl, be]
 genitives: []
-ends: ['[en] (einde|heropend|beëindigd) [om]']
+starts: ['(begin|aanvang) [om]']
+ends: ['[en] (einde|beëindigd) [om]']

@@ -47,11 +47,12 @@ changes:
   - missed: ['{name} (neemt|nam|nemen|namen) (niet|geen) deel aan <item>',
       '{name} (verlaat|verliet) de (zaal|raadzaal|vergadering|zitting) voor (de punten|punten|agendapunten|dit punt)']
 turns:
-  - recusal: [belangenconflict, belangenverstrengeling, persoonlijk belang,
-      betrokken, rechtstreeks belang, belanghebbend*]
+  - recusal: [belangenconflict, belangenverstrengeling, persoonlijk belang]
 returns: [(keert|keerde|keren|keerden|komt|kwam) … terug, (neemt|nemen|nam|komt|kwam|vervoegt) (weer|opnieuw),
   (is|was) (weer|opnieuw) … (aanwezig|terug)]
 attendedFor: ['[aanwezig] [alleen|enkel] (bij|voor|tijdens|van) [de]', alleen, enkel]
 itemWords: []
 inPerson: [fysiek, in persoon]
 sitting: [bestaat … uit]
+interests: [betrokken, rechtstreeks belang, belanghebbend*]
+standingOffices: [voorzitter, secretaris]

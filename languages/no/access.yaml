@@ -93,4 +93,5 @@ codeLabels: [org, organisasjon, konto, faktura, sak, saker, arkivsak, kid, ordre
   medlems, lån, måler, matrikkel, prosjekt, referanse, ref, iban]
 phoneCountries: ['no']
 genitives: []
-ends: ['[og] (slutt|avsluttet|gjenåpnet) [kl|kl.]']
+starts: ['(start|startet) [kl|kl.]']
+ends: ['[og] (slutt|avsluttet) [kl|kl.]']

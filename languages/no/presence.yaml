@@ -45,8 +45,7 @@ changes:
   - missed: ['{name} (var|er|ble|erklærte seg|ble erklært|ble kjent) (inhabil*|ugild*) … og (forlot|fratrådte|gikk)']
   - arrival: ['{name} tiltrer']
 turns:
-  - recusal: [inhabil*, ugild*,
-      habilitet*, interessekonflikt*]
+  - recusal: [inhabil*, ugild*]
   - departure: ['(til|inntil|fram til|frem til) (sak|punkt|pkt.) #']
 returns: [(kom|kommer|vendte) (tilbake|attende), gjeninntrådte,
   '(tiltrådte|tiltrer|deltok|[kom|trådte] inn|[tok] sete) [møtet] igjen']
@@ -54,3 +53,5 @@ attendedFor: ['[deltok|møtte|til stede|tilstede] [bare|kun] (under|i|ved|til)',
 itemWords: [saker, saka, sak nr., ps]
 inPerson: [fysisk, personlig, fysisk oppmøte]
 sitting: [består … av, (er|var) … sammensatt, ikke på valg]
+interests: [habilitet*, interessekonflikt*]
+standingOffices: [sekretær, leder]

@@ -41,8 +41,7 @@ changes:
   - attended: ['{name} (só|apenas) (esteve presente|participou) (no|nos) <item>']
   - missed: ['{name} não (participou|participaram|tomou parte) (no|nos) <item>']
 turns:
-  - recusal: [impedid*, impedimento, conflito de interesse*,
-      escusa]
+  - recusal: [impedid*, impedimento, conflito de interesse*]
   - arrival: ['desde o ponto #']
   - departure: ['até o (ponto|item) #']
 returns: [regress*, reentr*, voltou, voltaram, retorn*]
@@ -50,3 +49,5 @@ attendedFor: ['[presente] [só|apenas] (no|nos|para o|para os|do|dos|durante o|d
 itemWords: [(ponto|pontos) (n.º|nº)]
 inPerson: [presencial, presencialmente]
 sitting: [(é|fica) (compost*|constituíd*)]
+interests: [escusa]
+standingOffices: [president*, secretári*]

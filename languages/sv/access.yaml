@@ -86,4 +86,5 @@ codeLabels: [dnr, diarie, ärende, org, organisation, konto, bankgiro, plusgiro,
   medlems, lån, mätar, fastighet, projekt, referens, ref, iban]
 phoneCountries: [se, fi]
 genitives: []
+starts: ['(start|började) [kl|kl.]']
 ends: ['[och] (slut|avslutades|avslutad) [kl|kl.]']

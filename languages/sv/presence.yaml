@@ -41,8 +41,7 @@ changes:
   - missed: ['{name} (anmälde|anmäler) jäv … och (lämnade|lämnar|deltog inte|deltar inte)',
       '{name} (deltog|deltar) (inte|ej) (i|vid|under) <item>']
 turns:
-  - recusal: [jäv, jävig*,
-      intressekonflikt*]
+  - recusal: [jäv, jävig*]
   - arrival: ['från (§|punkt|ärende) #']
   - departure: ['(till|fram till) (§|punkt|ärende) #']
 returns: [återkom, återkommer, återvände, återvänder, (kom|kommer) tillbaka, återinträd*]
@@ -50,3 +49,5 @@ attendedFor: ['[deltog|närvarande] [endast|bara] (under|i|vid)', endast, bara, 
 itemWords: [punkter, ärenden, paragraf*]
 inPerson: [på plats, fysiskt]
 sitting: [består … av]
+interests: [intressekonflikt*]
+standingOffices: [ordförande, sekreterare]

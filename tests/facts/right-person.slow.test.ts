@@ -144,6 +144,10 @@ testFacts([
   ]),
   ...rows('an office is in its own clause', reader('da', 'items', elected), [
     [
+      '#3. Valg til bestyrelsen\nBestyrelsen består af fem medlemmer. Bestyrelsen foreslog Karen Holm og Jens Bruun. Begge blev valgt.',
+      'Karen Holm bestyrelsen, Jens Bruun bestyrelsen',
+    ],
+    [
       '#3. Valg af revisor\nOle Friis blev genvalgt med Poul Vang som revisorsuppleant.',
       'Ole Friis revisor, Poul Vang revisorsuppleant',
     ],
@@ -195,6 +199,16 @@ testFacts([
       `${three}, Colin Webb unknown; 1 warned; lower`,
     ],
   ]),
+  ...rows('an absence stands', reader('en', 'roll', statuses), [
+    [
+      `Present: ${three}\nAbsent: Colin Webb\n...\n#3. Election of Chairman\nColin Webb was elected Chairman.`,
+      `${three}, Colin Webb absent`,
+    ],
+    [
+      `Present: ${three}\nAbsent: Colin Webb\n...\n#3. Building group\nThe meeting appointed:\nOwen Tarrant, Chair\nColin Webb, Secretary`,
+      `${three}, Colin Webb absent`,
+    ],
+  ]),
   ...rows('only the absentees are listed', reader('en', 'roll', statuses), [
     [`Absent: ${three}`, 'Maud Ferris absent, Owen Tarrant absent, Priya Nandy absent'],
   ]),
@@ -232,6 +246,11 @@ testFacts([
       ['minutes: 1 adopted, 2 rejected, 3 adopted'],
     ],
     [session('Entered 9:02 a.m. Exited 9:13 a.m.'), ['minutes: 1 adopted closed, 2 adopted']],
+    [
+      session('The meeting adjourned at 9:02 a.m. and reconvened at 9:05 a.m.'),
+      ['minutes: 1 adopted closed, 2 adopted closed'],
+    ],
+    [session('Webb left at 9:02 a.m. and exited at 9:05 a.m.'), ['minutes: 1 adopted closed, 2 adopted closed']],
     [session('Entered 9:02 a.m. Webb exited 9:13 a.m.'), ['minutes: 1 adopted closed, 2 adopted closed']],
   ]),
 ]);

@@ -2,7 +2,6 @@
 //
 //   Bo Ek was re-elected.
 //   ~The board is now: Ann Holm, Bo Ek and Ida Lund.~
-import { hull } from '#extractors/annotations/spans.ts';
 import { attendeeKey } from '#extractors/parse/context.ts';
 import { runsOf } from '#extractors/text/runs.ts';
 import { overlaps, type Span } from '#extractors/text/span.ts';
@@ -33,8 +32,12 @@ export function sittingLists(rows: readonly Span[], isEntry: (row: Span) => bool
     const below = isStated ? rest : [first, ...rest];
     const listed = below.filter(isEntry).flatMap(keysIn);
     const repeats = !leadsList && listed.some((key) => elected.has(key)) && listed.some((key) => !elected.has(key));
-    const from = repeats ? 0 : below.findIndex((row) => hasCue(sitting, folded, row));
-    if (from >= 0) lists.push(hull(below.slice(from)));
+    let isOpen = false;
+    for (const row of below) {
+      isOpen =
+        !hasCue(nominating, folded, row) && (hasCue(sitting, folded, row) || ((isOpen || repeats) && isEntry(row)));
+      if (isOpen) lists.push(row);
+    }
   }
   return lists;
 }

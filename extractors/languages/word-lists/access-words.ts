@@ -54,8 +54,10 @@ export const accessWords = z.strictObject({
   exceptions: phrases,
   /** Further exceptions, which are no feature of the tagger: "no items were confidential". */
   denials: phrases,
-  /** Further statements that a closed session ends. Keep them narrow. This and the next sixteen are no features of the tagger. */
+  /** Further statements that a closed session ends. Keep them narrow. This and the next seventeen are no features of the tagger. */
   resumptions: phrases,
+  /** All that may stand before the time at which a closed session begins: "Entered". */
+  starts: phrases,
   /** All that may stand between the time at which a closed session begins and the time of its end: "Exited". */
   ends: phrases,
   /** Words that make such a statement a plan, in addition to `hypothetical`. */

@@ -65,6 +65,10 @@ export const presenceWords = z.strictObject({
   councillors: phrases,
   /** Words that limit an absence to a part of the meeting: "during this item". */
   singleItems: phrases,
+  /** Further words for a conflict of interest. They confirm a recusal, but are too common to state one. */
+  interests: phrases,
+  /** The `meetingOffices` of attendance.yaml that may also outlast the meeting, so that an absentee can be elected. */
+  standingOffices: phrases,
   /** Words that introduce the members of a body as it stands: "consists of". */
   sitting: phrases,
   /** Words that say that the meeting goes on after a break, or on another day. */

@@ -27,6 +27,7 @@ const matchersOf = perLexicon(({ language: { attendance, presence, results } }) 
       ['departure', remarks('departure')],
       ['absence', [...remarks('absent'), ...remarks('excused'), ...results.negations, ...results.except]],
     ]),
+    interests: listMatcher(presence.interests),
     returns: listMatcher(presence.returns),
     attended: listMatcher([...presence.attendedFor, ...remarks('present')]),
   };
@@ -35,6 +36,7 @@ const matchersOf = perLexicon(({ language: { attendance, presence, results } }) 
 export const isReturn = (folded: string, lexicon: Lexicon): boolean => hasPhrase(matchersOf(lexicon).returns, folded);
 
 export const statesInterest = (words: Span, source: SourceText): boolean =>
+  hasPhrase(matchersOf(source.lexicon).interests, sliceOf(source.folded, words)) ||
   turnsIn(words, source).some(({ meaning }) => meaning === 'recusal');
 
 /** In printed order. Of overlapping phrases, the longest counts. */

@@ -16,8 +16,12 @@ const cuesOf = perLexicon(({ language }) =>
 /** The names in the header and the opening items. Later ones may be those of other meetings. */
 export function presidingIn({ layout, folded, lexicon, items }: Segmented): string[] {
   const opening = { start: 0, end: items[t.openingItems]?.heading.start ?? layout.bodyEnd };
+  // "The chairman, Bo Ek" only gives his office, which he also holds when he is away.
+  const isTitle = (cue: string): boolean =>
+    (cue.match(/\p{L}{1,40}/gu) ?? []).filter((word) => !lexicon.language.meeting.articles.includes(word)).length === 1;
   return sentencesIn(layout.text, opening, lexicon)
     .flatMap((sentence) => findCues(cuesOf(lexicon), folded, sentence))
+    .filter(({ side, whole, people }) => side !== 'left' || !isTitle(folded.slice(whole.start, people.start)))
     .flatMap(
       ({ people, side }) => peopleBeside(layout.text, people, side, lexicon).at(side === 'right' ? -1 : 0)?.name ?? [],
     );

@@ -5,14 +5,16 @@
 //
 //   Ida Lund
 //   Secretary
-import { hull } from '#extractors/annotations/spans.ts';
+import { hull, withinLine } from '#extractors/annotations/spans.ts';
 import { officeOf } from '#extractors/languages/attendance/roles.ts';
+import { perLexicon } from '#extractors/languages/lexicon.ts';
 import { listParts } from '#extractors/languages/names/names.ts';
 import type { Office } from '#extractors/languages/word-lists/attendance-words.ts';
 import { linesIn } from '#extractors/layout/evidence.ts';
 import { type Line, right } from '#extractors/layout/model.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { memoised } from '#extractors/text/memoised.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { runsOf } from '#extractors/text/runs.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { isElection } from '../items/elections.ts';
@@ -28,6 +30,8 @@ const signatureLength = 300;
 /** More names with an office are a roster, or a sheet that has a line for every member. */
 const maxSigners = 4;
 const signing: readonly (Office | null)[] = ['chair', 'presiding', 'vice-chair', 'secretary', 'keeper-of-minutes'];
+
+const electing = perLexicon(({ language }) => listMatcher(language.details.electing));
 
 interface Part extends Span {
   readonly line: Line;
@@ -56,9 +60,9 @@ function stacked(run: readonly Part[]): Signature[] {
   });
 }
 
-/** Below the heading of an election, such lines may be its result. */
+/** Below the heading of an election, a colon or words that appoint, such lines are the result. */
 export const signaturesIn: (segmented: Segmented) => readonly Signature[] = memoised((segmented: Segmented) => {
-  const { layout, items, appendedFrom: end = layout.bodyEnd } = segmented;
+  const { layout, folded, lexicon, items, appendedFrom: end = layout.bodyEnd } = segmented;
   const last = items.at(-1);
   if (!last) return [];
   const start = Math.max(end - signatureLength, isElection(last, segmented) ? last.body.end : last.heading.end + 1);
@@ -81,5 +85,11 @@ export const signaturesIn: (segmented: Segmented) => readonly Signature[] = memo
   }
   const takesTurn = (a: Part, b: Part): boolean => Boolean((a.name && b.office) || (a.office && b.name));
   const all = [...inline, ...columns.flatMap((parts) => runsOf(parts, takesTurn)).flatMap(stacked)];
-  return all.length > maxSigners ? [] : all.filter(({ office }) => signing.includes(office));
+  const first = hull(all).start;
+  const lead = folded.slice(
+    withinLine(layout.text, { start: first - 2, end: first - 2 }, signatureLength).start,
+    first,
+  );
+  const isListed = all.length > 0 && (/:\s$/u.test(lead) || hasPhrase(electing(lexicon), lead));
+  return all.length > maxSigners || isListed ? [] : all.filter(({ office }) => signing.includes(office));
 });

@@ -88,16 +88,16 @@ export function scanItem(source: Source, entry: ItemText, findings: Findings): v
     return approvesClosedMinutes(sliceOf(source.text, span)) ? null : signal;
   };
   const texts = [entry.item.title, ...body];
-  const wasClosed = findings.active !== null;
-  let mayBeClosed = wasClosed;
+  let mayBeClosed = findings.active !== null;
+  const closesHere = !mayBeClosed && listed.some(({ signal }) => signal?.kind === 'closing');
   /** Settles whether the title (0) or a sentence (from 1) ends a closed session. Call it in that order. */
   const withSessionEnd = (signal: Signal | null, index: number): Signal | null => {
     const text = texts[index] ?? '';
     const closes = signal !== null && !isOpening(signal);
     mayBeClosed ||= closes;
     const isDocument = findings.active?.scope === 'document' || signal?.kind === 'whole-document';
-    // Bare times are the session's only in the item that begins it, and only if nothing follows them there.
-    const isTimed = mayBeClosed && !wasClosed && index === body.length && isTimedEnd(text, texts.slice(0, index));
+    // Times end a session only as the last words of the item that closes it. Below a bare heading, its items may follow.
+    const isTimed = closesHere && index === body.length && isTimedEnd(text, texts[index - 1] ?? '');
     const at = mayBeClosed && !isDocument ? (resumptionIn(text) ?? (isTimed ? 0 : null)) : null;
     if (at === null && signal?.kind !== 'reopening') return signal;
     const following = texts.slice(index + 1, index + 1 + resultSentences);

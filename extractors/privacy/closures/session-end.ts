@@ -86,15 +86,22 @@ export function resumptionIn(sentence: string): number | null {
   return isNegated || isPlan || has('later', rest) || has('mentions', rest) ? null : match.start;
 }
 
-/** "Entered 9:02 a.m. ~Exited 9:13 a.m.~": only a word for the end stands before a time that follows an earlier one. */
-export function isTimedEnd(sentence: string, earlier: readonly string[]): boolean {
-  const folded = fold(sentence);
-  const times = findTimes(folded);
-  const [start, end] = [times.at(-2), times.at(-1)];
-  if (!end || /\p{L}{4}/u.test(folded.slice(end.end))) return false;
-  const lead = folded.slice(start?.end ?? 0, end.start).replaceAll(/^\P{L}{1,4}|[\s:–-]{1,4}$/gu, '');
-  const hasStart = start !== undefined || earlier.some((text) => findTimes(fold(text)).length > 0);
-  return hasStart && wholeIn(accessPhrases('ends'), lead) !== null;
+/**
+ * "Entered 9:02 a.m. ~Exited 9:13 a.m.~": only a word for the start and one for the end stand before two times, so they
+ * are nobody else's. The sentence `before` it may give the first, also as that of the closure itself.
+ */
+export function isTimedEnd(sentence: string, before: string): boolean {
+  const [earlier, own] = [fold(before), fold(sentence)];
+  const folded = findTimes(own).length > 1 ? own : `${earlier} ${own}`;
+  const [start, end, more] = findTimes(folded);
+  if (!start || !end || more || end.start < folded.length - own.length || /\p{L}{4}/u.test(folded.slice(end.end)))
+    return false;
+  const says = (list: 'starts' | 'ends', words: string): boolean =>
+    wholeIn(accessPhrases(list), words.replaceAll(/^\P{L}{1,4}|[\s:–-]{1,4}$/gu, '')) !== null;
+  const isClosure = folded !== own && hasPhrase(accessPhrases('closing'), earlier);
+  return (
+    (isClosure || says('starts', folded.slice(0, start.start))) && says('ends', folded.slice(start.end, end.start))
+  );
 }
 
 /**

@@ -23,6 +23,7 @@ export function rollHasLastWord(readings: readonly Attendee[], tagging: Tagging)
   const onRoll = attendeeFinder(roll, segmented);
   const from = Math.max(roll[0]?.end ?? Infinity, headings[0]?.start ?? Infinity);
   return readings.filter((each) => {
+    if (!each.entry && isAway(each) && occasionOf(each, segmented) === 'vote') return false;
     if (each.entry || each.start < from || roll.includes(each)) return true;
     if (onRoll(nameOf(each, segmented)) || occasionOf(each, segmented)) return false;
     if (tagging.isAdapted || !isAway(each) || each.start < (headings[t.openingItems]?.start ?? Infinity)) return true;

@@ -7,7 +7,8 @@ import type { Region } from '#extractors/annotations/regions.ts';
 import { spansIn, united } from '#extractors/annotations/spans.ts';
 import { regionMatchers } from '#extractors/languages/matchers/regions.ts';
 import { signaturesIn } from '#extractors/parse/people/signatures.ts';
-import { openingOf } from '#extractors/text/phrases/matcher.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { hasPhrase, openingOf } from '#extractors/text/phrases/matcher.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
 import { sliceOf } from '#extractors/text/span.ts';
 import type { Survey } from './survey.ts';
@@ -17,6 +18,21 @@ export function endingRegions({ outline }: Survey): Region[] {
   const end = { start: items.at(-1)?.heading.end ?? layout.bodyEnd, end: outline.appendedFrom ?? layout.bodyEnd };
   const remarks = spansIn(layout.blocks, end)
     .flatMap((block) => sentencesIn(layout.text, block, lexicon))
-    .filter((sentence) => openingOf(regionMatchers(lexicon).allDecisions, sliceOf(folded, sentence)));
+    .filter((sentence) => {
+      const words = sliceOf(folded, sentence);
+      // Below a label or a colon, it is the item's own decision.
+      const isLed =
+        /:\s$/u.test(folded.slice(sentence.start - 2, sentence.start)) ||
+        items
+          .at(-1)
+          ?.sections.some(
+            ({ heading, role, body }) => heading && role === 'decision' && sentence.start <= body.start + 1,
+          );
+      return (
+        !isLed &&
+        openingOf(regionMatchers(lexicon).allDecisions, words) &&
+        hasPhrase(voteMatchers(lexicon).majorities, words)
+      );
+    });
   return united([...remarks, ...signaturesIn(outline)]).map(({ start, end }) => ({ start, end, kind: 'ending' }));
 }

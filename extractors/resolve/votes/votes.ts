@@ -107,7 +107,14 @@ function moversPrecedeVote(votes: readonly Vote[], context: VoteContext): Vote[]
     const next = Math.min(votes[i + 1]?.start ?? Infinity, headings[indexAfter(headings, vote.end)]?.from ?? Infinity);
     const since = { start: Math.max(votes[i - 1]?.end ?? 0, heading?.from ?? 0), end: vote.end };
     const ruled = vote.candidate?.agreement ? vote.candidate.verdict?.vote?.parts : undefined;
-    const slashed = ruled?.mover && ruled.seconder ? undefined : spansIn(pairs, since).at(-1);
+    // A pair stands in the vote's paragraph or the one above, and gives way to a mover who is named elsewhere.
+    const slashed = spansIn(pairs, since).findLast(
+      (pair) =>
+        context.rules.segmented.layout.text.slice(pair.end, vote.start).split('\n').length <= 2 &&
+        [ruled?.mover, spansIn(named[0]?.spans ?? [], { ...since, start: pair.end }).at(-1)].every(
+          (name) => !name || overlap(name, pair) > 0,
+        ),
+    );
     const { mover, seconder } = pairBeforeMotion(since, scopeOf(context)) ?? slashed ?? {};
     if (mover && seconder) return { ...vote, parts: { mover, seconder } };
     const parts = named.flatMap(({ part, spans }) => {

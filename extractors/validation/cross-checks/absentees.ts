@@ -18,6 +18,7 @@ type Facts = Pick<MinutesFacts, 'attendance' | 'items' | 'segmented'>;
 
 const matchersOf = perLexicon(({ language: { attendance, presence } }) => ({
   offices: listMatcher(attendance.meetingOffices.flatMap(([, phrases]) => phrases)),
+  standing: listMatcher(presence.standingOffices),
   absences: listMatcher(presence.absences.flatMap(([, phrases]) => phrases)),
 }));
 
@@ -40,7 +41,7 @@ export function doubtedAbsentees(facts: Facts): Map<Attendance, string> {
 
 /** What is only done in person. Someone may be elected to a standing office while away, but not to one of this meeting. */
 function actsIn({ items, segmented }: Facts): { name: string | null; act: string }[] {
-  const { offices } = matchersOf(segmented.lexicon);
+  const { offices, standing } = matchersOf(segmented.lexicon);
   const elected = items
     .slice(0, t.openingItems)
     .flatMap(({ decisions }) => decisions.flatMap((each) => each.elected ?? []));
@@ -53,7 +54,9 @@ function actsIn({ items, segmented }: Facts): { name: string | null; act: string
       ]),
     ),
     ...elected.flatMap(({ name, office }) =>
-      office && wholeIn(offices, fold(office)) ? { name, act: 'is elected to an office of this meeting' } : [],
+      office && wholeIn(offices, fold(office)) && !wholeIn(standing, fold(office))
+        ? { name, act: 'is elected to an office of this meeting' }
+        : [],
     ),
     ...signaturesIn(segmented).flatMap(({ name, office }) =>
       office === 'presiding' ? [] : { name, act: 'signs the minutes' },
