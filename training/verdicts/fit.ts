@@ -1,14 +1,8 @@
 // Fits the model of verdicts: a softmax over the meanings of each sentence.
 import { type Meaning, meanings, type Weights } from '#extractors/parse/verdicts/model.ts';
+import type { Example } from './examples.ts';
 
-export interface Example {
-  readonly language: string;
-  readonly organisation: string;
-  readonly features: readonly string[];
-  readonly meaning: Meaning;
-}
-
-/** A feature needs so many sentences, which also keeps people's names out of the weights. */
+/** A feature needs so many sentences. */
 const minSentences = 3;
 const rounds = 40;
 /** The first step of AdaGrad, and the L1 penalty, which leaves few features with a weight. */
@@ -50,11 +44,13 @@ export function fitVerdicts(examples: readonly Example[]): Weights {
       meaning,
     );
   }
+  // A feature that only people's names give is left out of the file.
+  const nameless = new Set(examples.flatMap((each) => each.nameless));
   const weightsOf = (column: number): Record<string, number> =>
     Object.fromEntries(
       names
         .map((name, at) => [name, Number((weights[at * meanings.length + column] ?? 0).toFixed(2))] as const)
-        .filter(([, weight]) => Math.abs(weight) >= minWeight),
+        .filter(([name, weight]) => Math.abs(weight) >= minWeight && nameless.has(name)),
     );
   return Object.fromEntries(meanings.map((each, column) => [each, weightsOf(column)])) as Weights;
 }

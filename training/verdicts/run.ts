@@ -4,13 +4,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { Command } from 'commander';
 import * as z from 'zod';
-import { lexiconFor } from '#extractors/languages/languages.ts';
-import { verdictFeatures } from '#extractors/parse/verdicts/features.ts';
 import { chancesOf, likeliest, type Meaning, meanings } from '#extractors/parse/verdicts/model.ts';
 import { packageRoot } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { runCommand } from '../options.ts';
-import { type Example, fitVerdicts } from './fit.ts';
+import { type Example, examplesOf, type Sentence } from './examples.ts';
+import { fitVerdicts } from './fit.ts';
 
 const labelsFile = path.join(packageRoot, 'training', 'labels', 'verdicts.jsonl');
 const weightsFile = path.join(packageRoot, 'extractors', 'parse', 'verdicts', 'weights.json');
@@ -20,22 +19,23 @@ const folds = 4;
 const labelledFile = z.object({
   language: z.string(),
   organisation: z.string(),
+  /** In lowercase, like all words in the labels. GitHub ignores the case. */
   repository: z.string(),
   blob: z.string().regex(/^[\da-f]{40}$/u),
-  isJson: z.boolean(),
+  json: z.boolean(),
   sentences: z.array(z.tuple([z.int(), z.int(), z.enum(meanings)])),
 });
 
-function examplesIn(line: string, repositories: string): Example[] {
-  const { language, organisation, repository, blob, isJson, sentences } = labelledFile.parse(JSON.parse(line));
+function sentencesIn(line: string, repositories: string): Sentence[] {
+  const { language, organisation, repository, blob, json, sentences } = labelledFile.parse(JSON.parse(line));
   const folder = path.join(repositories, repository);
   const { status, stdout } = spawnSync('git', ['-C', folder, 'cat-file', 'blob', blob], { maxBuffer: Infinity });
   if (status !== 0)
     throw new MinutebookError('bad_args', `${folder} lacks the blob ${blob}. Clone ${repository} from GitHub there.`);
   return sentences.map(([start, end, meaning]) => {
     const printed = stdout.toString('utf8', start, end);
-    const sentence = (isJson ? z.string().parse(JSON.parse(`"${printed}"`)) : printed).replaceAll(/\s+/gu, ' ');
-    return { language, organisation, meaning, features: verdictFeatures(sentence, lexiconFor(language)) };
+    const text = (json ? z.string().parse(JSON.parse(`"${printed}"`)) : printed).replaceAll(/\s+/gu, ' ');
+    return { language, organisation, meaning, text };
   });
 }
 
@@ -60,7 +60,8 @@ function heldOut(examples: readonly Example[]): (Example & { isRight: boolean })
 
 function train(repositories: string, { measure }: { readonly measure: boolean }): void {
   const lines = fs.readFileSync(labelsFile, 'utf8').split('\n').filter(Boolean);
-  const examples = lines.flatMap((line) => examplesIn(line, path.resolve(process.env.INIT_CWD ?? '.', repositories)));
+  const folder = path.resolve(process.env.INIT_CWD ?? '.', repositories);
+  const examples = examplesOf(lines.flatMap((line) => sentencesIn(line, folder)));
   fs.writeFileSync(weightsFile, `${JSON.stringify(fitVerdicts(examples))}\n`);
   const judged = measure ? heldOut(examples) : [];
   const danish = judged.filter(({ language }) => language === 'da');

@@ -1,0 +1,36 @@
+// Gives the features of labelled sentences, and tells which of them hold no name.
+import { lexiconFor } from '#extractors/languages/languages.ts';
+import { verdictFeatures } from '#extractors/parse/verdicts/features.ts';
+import type { Meaning } from '#extractors/parse/verdicts/model.ts';
+
+export interface Sentence {
+  readonly language: string;
+  readonly organisation: string;
+  readonly text: string;
+  readonly meaning: Meaning;
+}
+
+export interface Example extends Omit<Sentence, 'text'> {
+  readonly features: readonly string[];
+  /** The features that it has once its names are masked. */
+  readonly nameless: readonly string[];
+}
+
+/** A longer word is a committee or a party. */
+const maxNameLength = 11;
+/** Letters that stay of a masked name, unless they are all of it. */
+const endingLength = 3;
+
+/** A name is a capitalised word that no sentence has in lowercase. */
+export function examplesOf(sentences: readonly Sentence[]): Example[] {
+  const printed = new Set(sentences.flatMap(({ text }) => text.match(/\p{L}+/gu) ?? []));
+  const masked = (word: string): string =>
+    word.length === 1 || word.length > maxNameLength || printed.has(word.toLowerCase())
+      ? word
+      : `Xx${word.length > endingLength ? word.slice(-endingLength) : ''}`;
+  return sentences.map(({ text, ...sentence }) => {
+    const lexicon = lexiconFor(sentence.language);
+    const nameless = verdictFeatures(text.replaceAll(/\p{L}+/gu, masked), lexicon);
+    return { ...sentence, features: verdictFeatures(text, lexicon), nameless };
+  });
+}
