@@ -139,7 +139,13 @@ it.each(seeds)('publishes only what the preview shows, with seed %i', async (see
     );
     for (const [name, output] of Object.entries({ site: pages.join('\n'), feeds: textBelow(feeds) })) {
       const marks = marksOf(output.replaceAll('\\n', ' '));
-      expect([...marks.difference(marksOf(previews.join('\n')))], `${name}, step ${index}`).toEqual([]);
+      const shown = marksOf(previews.join('\n'));
+      // Meilisearch also gets a word's stems. No mark is the start of another, so a stem tells which word it came from.
+      const isStem = (mark: string) => name === 'feeds' && shown.values().some((word) => word.startsWith(mark));
+      expect(
+        [...marks.difference(shown)].filter((mark) => !isStem(mark)),
+        `${name}, step ${index}`,
+      ).toEqual([]);
       for (const mark of marks) published.add(`${name} ${mark}`);
     }
   }
