@@ -22,14 +22,16 @@ afterAll(removeFolders);
 const linesOf = ({ text }: Exported, name = 'passages.ndjson') =>
   Array.from(text(name).matchAll(/.+/g), ([line]) => JSON.parse(line));
 const wordsOf = (text: string): string[] => text.match(/[\p{L}\p{N}]+/gu) ?? [];
-const invented = (text: string): string[] => text.match(/zq[a-z]+/g) ?? [];
+const invented = (text: string): string[] => text.match(/\bmar[a-z]{8}\b/g) ?? [];
 const linesPerPage = 56;
+/** Words that nobody could pronounce make a page garbled, and a mask then withholds it. */
+const syllables = ['la', 'ne', 'ti', 'ro', 'sa', 'de', 'li', 'ta', 're', 'na'];
 
 /** Each invented word occurs once. A name is masked in two of three documents, and an item closed in one of three. */
 async function randomMinutes(seed: number) {
   const chance = chanceOf(seed);
   let count = 0;
-  const word = () => `zq${String(1000 + count++).replaceAll(/\d/g, (digit) => 'abdefgiklm'.charAt(Number(digit)))}`;
+  const word = () => `mar${String(1000 + count++).replaceAll(/\d/g, (digit) => syllables[Number(digit)] ?? '')}`;
   const many = <Value>(min: number, max: number, make: () => Value) =>
     Array.from({ length: chance.int(min, max) }, make);
   const sentence = () => `The ${many(2, 6, word).join(' and the ')} were discussed.`;
