@@ -29,17 +29,19 @@ it('no file, index, PDF text or page image has a closed or masked word', async (
   const rows = await archive.query('SELECT id, name FROM documents ORDER BY name');
   const out = emptyFolder();
   const options = { unreviewed: true, people: true, baseUrl: 'https://example.org/' };
+  for (const [index, { id, name }] of rows.entries()) {
+    // These are versions of another case's meeting, and none is published while nothing orders them.
+    const redate = ['metadata', '--store', store.place, '--id', String(id), '--set', `date=2022-01-${10 + index}`];
+    if (/doors|sagsnr|part2/.test(String(name))) expect((await minutebook(redate)).code).toBe(0);
+  }
   await archive.publish(out, { ...options, pdf: false });
   expect(everyText(out).includes('Strandvejen')).toBe(true);
-  for (const [index, { id, name }] of rows.entries()) {
+  for (const { id, name } of rows) {
     const printed = name === 'da-whole-lukket-referat.pdf' ? '' : pdftotext(path.join(cases, String(name)));
     const quotes = ['Strandvejen', 'Haleem'].filter((quote) => printed.includes(quote));
     const masks = quotes.map(
       (quote) => ({ op: 'mask', selection: { quote, occurrence: 1 }, everywhere: true }) as const,
     );
-    // These are versions of another case's meeting, and only one version is published.
-    const redate = ['metadata', '--store', store.place, '--id', String(id), '--set', `date=2022-01-${10 + index}`];
-    if (/doors|sagsnr|part2/.test(String(name))) expect((await minutebook(redate)).code).toBe(0);
     for (const edit of masks) await archive.correct(String(id), [edit]);
   }
   const report = await archive.publish(out, options);
