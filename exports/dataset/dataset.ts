@@ -1,4 +1,5 @@
 // Writes or updates the dataset: each meeting as JSON, the tables, and the changes. See docs/exports.md#the-dataset.
+
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { agreesWithCheck } from '#catalogue/inventory.ts';
@@ -23,8 +24,9 @@ import { digestOf } from '../site/version.ts';
 import { exportedTables, selectTables } from '../tabular/selected-tables.ts';
 import { entryFiles } from './entries.ts';
 import { openDatasetFolder } from './folder.ts';
-import { announce, dataPackage, packageName } from './package.ts';
+import { announce, type ChangeNumbers, dataPackage, packageName } from './package.ts';
 import { jsonSchemaOf } from './schema.ts';
+import { maskedFiles, removeSourceNames } from './source-names.ts';
 import { rowCount, tableFiles } from './tables.ts';
 
 export interface DatasetOrder
@@ -62,25 +64,29 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
     history: publicStore?.checked ?? historyIn(db),
   }));
   const ids = [...matching.keys()].filter((id) => matching.get(id) && (onlyPublic || !history[id]?.successor));
-  using db = selectTables(file, ids, { publicStore });
-  // Another process may have written the public catalogue, after another check.
-  if (publicStore && !(await requireSnapshot(file, true, (own) => agreesWithCheck(own, publicStore.checked))))
-    throw new HiddenMeanwhile();
+  let masked: string[] = [];
+  using db = selectTables(file, ids, { publicStore }, (catalogue) => {
+    // Another process may have written the public catalogue, after another check.
+    if (publicStore && !agreesWithCheck(catalogue, publicStore.checked)) throw new HiddenMeanwhile();
+    if (publicStore) masked = maskedFiles(catalogue);
+  });
+  removeSourceNames(db, masked);
 
   const earlier = await destination.readNotes();
   const entries = entryFiles({
     db,
     earlier,
     versionsOf: (own) => oldestFirst(own, history),
+    viewOf: (id) => [onlyPublic, publicStore?.checked[id]?.answer],
     readText: (id, version) => textOf(store, publicStore, id, version),
   });
   const papers = entries.filter(({ name }) => name.startsWith('papers/')).length;
   const rows = Object.fromEntries(exportedTables.map((table) => [table.name, rowCount(db, table)]));
   const counts = { ...rows, meetings: entries.length - papers, papers };
-  let lastChange = earlier?.lastChange ?? 0;
+  let changes: ChangeNumbers = { firstChange: earlier?.firstChange ?? 1, lastChange: earlier?.lastChange ?? 0 };
   async function describe(progress: Progress): Promise<Uint8Array> {
-    lastChange = await announce(destination, earlier, progress);
-    return dataPackage({ view: onlyCleared ? 'cleared' : onlyPublic ? 'public' : 'all', lastChange, counts }, progress);
+    changes = await announce(destination, earlier, progress);
+    return dataPackage({ view: onlyCleared ? 'cleared' : onlyPublic ? 'public' : 'all', ...changes, counts }, progress);
   }
   const files = await synchronise({
     ...order,
@@ -88,12 +94,11 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
     earlier,
     files: [
       ...schemaFiles(),
-      // The quotes depend on the view, even where the rows do not.
-      ...entries.map((entry) => ({ ...entry, key: `${entry.key} ${Number(onlyPublic)}` })),
+      ...entries,
       ...exportedTables.flatMap((table) => tableFiles(db, table)),
       { name: packageName, rank: 2, content: describe },
     ],
-    describe: () => ({ holds: 'dataset', ...audience, lastChange }),
+    describe: () => ({ holds: 'dataset', ...audience, ...changes }),
     isOwn: (name) => ownPath.test(name),
   });
   return {
@@ -101,7 +106,7 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
     public: onlyPublic,
     filter,
     since: null,
-    cursor: String(lastChange),
+    cursor: String(changes.lastChange),
     documents: rows.documents ?? 0,
     items: rows.items ?? 0,
     removed: 0,

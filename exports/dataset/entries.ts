@@ -14,6 +14,8 @@ export interface EntrySource {
   readonly earlier: OutputNotes | undefined;
   /** The ids of the documents and of their earlier versions, the first to arrive first. */
   versionsOf(ids: readonly string[]): string[];
+  /** What decides that text, besides the record. */
+  viewOf(id: string): unknown;
   /** Null if its audience may not see all of it. */
   readText(id: string, version: string): Promise<string | null>;
 }
@@ -35,7 +37,7 @@ interface Entry {
 const documentsSql = `SELECT id, m.meeting_key AS key, d.kind, d.version
   FROM meetings m JOIN documents d USING (id) ORDER BY m.part, id`;
 
-export function entryFiles({ db, earlier, versionsOf, readText }: EntrySource): OutputFile[] {
+export function entryFiles({ db, earlier, versionsOf, viewOf, readText }: EntrySource): OutputFile[] {
   const groups = Map.groupBy(rowsOf<Row>(db, documentsSql), ({ id, key, kind }) =>
     isPaperKind(kind) ? `${id}.` : key,
   );
@@ -66,7 +68,12 @@ export function entryFiles({ db, earlier, versionsOf, readText }: EntrySource): 
     const name = `${entry.type}s/${entry.id}.json`;
     return {
       name,
-      key: keyOf(siteVersion, entry.rows, contentOf(entry)),
+      key: keyOf(
+        siteVersion,
+        entry.rows,
+        entry.rows.map(({ id }) => viewOf(id)),
+        contentOf(entry),
+      ),
       documents: entry.versions,
       async content() {
         const value = contentOf(entry, await Array.fromAsync(entry.rows, ({ id, version }) => readText(id, version)));

@@ -7,29 +7,37 @@ export const packageName = 'datapackage.json';
 
 const changesName = (number: number): string => `changes/${number}.ndjson`;
 
-/** Returns the number of the last change. A file that a reader may have seen is never written again. */
+export interface ChangeNumbers {
+  /** The changes from this one on name every file. It rises when those before it have been lost. */
+  readonly firstChange: number;
+  readonly lastChange: number;
+}
+
+/** A file that a reader may have seen is never written again. */
 export async function announce(
   destination: Destination,
   earlier: OutputNotes | undefined,
   { sent, written, deleted }: Progress,
-): Promise<number> {
-  const lines = [...deleted.toSorted(), ...written.toSorted()].flatMap((name) => {
+): Promise<ChangeNumbers> {
+  const exists = async (number: number): Promise<boolean> => (await destination.list(changesName(number))).size > 0;
+  let last = earlier?.lastChange ?? 0;
+  const isLost = last > 0 && !(await exists(last));
+  // An interrupted run may have got this far.
+  while (await exists(last + 1)) last += 1;
+  const firstChange = isLost ? last + 1 : (earlier?.firstChange ?? 1);
+  const lines = [...deleted.toSorted(), ...[...(isLost ? sent.keys() : written)].sort()].flatMap((name) => {
     const [, type, id] = /^(meeting|paper)s\/(\w+)\.json$/.exec(name) ?? [];
     if (id === undefined) return [];
     const sha256 = sent.get(name)?.sha256 ?? null;
     const op = sha256 === null ? 'removed' : earlier?.files[name]?.sha256 ? 'changed' : 'added';
     return `${JSON.stringify({ op, type, id, sha256 } as DatasetChange)}\n`;
   });
-  let last = earlier?.lastChange ?? 0;
-  // An interrupted run may have got this far.
-  while ((await destination.list(changesName(last + 1))).size > 0) last += 1;
   if (lines.length > 0) await destination.put(changesName(++last), Buffer.from(lines.join('')));
-  return last;
+  return { firstChange, lastChange: last };
 }
 
-export interface DatasetState {
+export interface DatasetState extends ChangeNumbers {
   readonly view: 'public' | 'cleared' | 'all';
-  readonly lastChange: number;
   /** Of meetings and papers, and of the rows of each other table. */
   readonly counts: Readonly<Record<string, number>>;
 }

@@ -15,7 +15,7 @@ const rowsPerFile = 4_000;
 export const rowCount = (db: DatabaseSync, table: Table): number =>
   Number(db.prepare(`SELECT count(*) AS n ${exportedRows(table)}`).get()?.n);
 
-/** Their number doubles as the table grows. An empty table has one. */
+/** An empty table has one. When their number doubles, all get new names, so that no row is ever in two. */
 export function tableFiles(db: DatabaseSync, table: Table): OutputFile[] {
   const length = 2 ** Math.ceil(Math.log2(Math.max(1, rowCount(db, table) / rowsPerFile)));
   const parts = Array.from({ length }, () => ({
@@ -32,7 +32,7 @@ export function tableFiles(db: DatabaseSync, table: Table): OutputFile[] {
   }
   const sql = `SELECT * FROM ${table.name} WHERE rowid IN (SELECT value FROM json_each(?)) ORDER BY rowid`;
   return parts.map((part, at) => ({
-    name: `tables/${table.name}-${at}.parquet`,
+    name: `tables/${table.name}-${at + 1}-of-${length}.parquet`,
     key: part.digest.digest('hex').slice(0, 20),
     rank: 1,
     async content() {

@@ -25,7 +25,8 @@ export const outputNotes = z.object({
   holds: z.enum(['website', 'dataset', 'export']).default('website'),
   public: z.boolean().default(true),
   onlyCleared: z.boolean().default(false),
-  /** The number of a dataset's last file in `changes/`. */
+  /** The numbers of a dataset's files in `changes/`. */
+  firstChange: z.int().optional(),
   lastChange: z.int().optional(),
   /** The last run has ended by deleting the old versions that a bucket may keep. */
   hasNoOldVersions: z.boolean().optional(),

@@ -82,9 +82,22 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
     await save([...sent, ...touched.map((name) => [name, { ...sent.get(name), isPending: true }] as const)]);
   await each(deleted, signal, (name) => destination.remove(name).then(() => void sent.delete(name)));
   const written: string[] = [];
+  let fault: unknown;
+  /** The file of a document that cannot be made is taken away, and holds back no other. */
+  async function skip({ name }: OutputFile, error: unknown): Promise<null> {
+    const isOwnFault = error instanceof MinutebookError && ['internal', 'store_corrupt'].includes(error.code);
+    if (!isOwnFault) throw error;
+    fault ??= error;
+    await destination.remove(name);
+    if (sent.delete(name)) deleted.push(name);
+    return null;
+  }
   async function write(file: OutputFile): Promise<void> {
     const { name, key, documents } = file;
-    const content = typeof file.content === 'string' ? file.content : await file.content({ sent, written, deleted });
+    const make = async (): Promise<string | Uint8Array> =>
+      typeof file.content === 'string' ? file.content : file.content({ sent, written, deleted });
+    const content = await (documents ? make().catch((error: unknown) => skip(file, error)) : make());
+    if (content === null) return;
     const own = typeof content === 'string' ? file : { size: content.length, sha256: hash('sha256', content) };
     const sha256 = 'sha256' in own ? own.sha256 : undefined;
     if (!(sha256 && isIntact(file) && sent.get(name)?.sha256 === sha256)) {
@@ -112,6 +125,7 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
     }
     await save(sent, true);
   } else if (isAnyDue) await save(sent);
+  if (fault) throw fault;
   if (foreign) throw inTheWay(destination, foreign);
   return { written: written.length, unchanged: files.length - written.length, deleted: deleted.length };
 }

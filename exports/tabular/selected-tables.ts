@@ -19,12 +19,13 @@ export const exportedTables: readonly Table[] = tables.filter(({ name }) => name
 
 /**
  * The result has the catalogue's tables and views, and lists in `superseded` the versions that were left out, or that a
- * selected one replaces. SQLite keeps it in a temporary file until it is closed.
+ * selected one replaces. SQLite keeps it in a temporary file until it is closed. `read` sees the same state of the catalogue.
  */
 export function selectTables(
   catalogue: string,
   ids: readonly string[],
   { allVersions, publicStore }: Pick<ExportSettings, 'allVersions' | 'publicStore'>,
+  read?: (catalogue: DatabaseSync) => void,
 ): DatabaseSync {
   const db = openForWriting('');
   try {
@@ -33,6 +34,7 @@ export function selectTables(
     db.prepare('ATTACH ? AS catalogue').run(catalogue);
     db.exec(`PRAGMA cache_size = -${exportLimits.selectionKibibytes}; BEGIN`);
     if (publicStore) requireVersion(db, catalogueVersion(true), 'catalogue');
+    read?.(db);
     defineTables(db);
     db.exec('CREATE TABLE selected (id TEXT PRIMARY KEY)');
     db.prepare('INSERT INTO selected SELECT value FROM json_each(?)').run(JSON.stringify(ids));

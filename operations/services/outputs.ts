@@ -4,15 +4,12 @@ import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import { programPath } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type Child, forkChild } from '#pipeline/system/processes/parent.ts';
-import type { OutputKind, Place } from '#schemas/updates.ts';
+import { type OutputKind, outputKind, type Place } from '#schemas/updates.ts';
 import { digestOf, isPaused, readPlaces } from '../updates/places.ts';
 import type { Builds } from './builds/builds.ts';
 import type { PublisherMethods } from './builds/child.ts';
 import { gracePeriod } from './builds/schemas.ts';
 import type { Log, ServiceContext } from './resources.ts';
-
-/** Each has its own process, so that a slow website holds back no other output. */
-const lanes: readonly (readonly OutputKind[])[] = [['dataset', 'index'], ['site']];
 
 /** Whatever changes an output changes the listing of one of these. */
 const logs = ['runs/', 'changes/recent/', 'links/', 'masks/', 'versions/', 'searches/'];
@@ -28,8 +25,9 @@ const pauses = {
   idle: 300_000,
 } as const;
 
+/** Each kind has its own process, so that a slow website or an engine that is down holds back no other. */
 interface Lane {
-  readonly kinds: readonly OutputKind[];
+  readonly kind: OutputKind;
   /** The digest of the logs and the outputs before the last run. */
   seen?: string;
   /** When everything is next compared, whatever the logs say. */
@@ -45,7 +43,7 @@ export class Outputs {
   readonly #context: ServiceContext;
   readonly #builds: Builds;
   readonly #log: Log;
-  readonly #lanes: Lane[] = lanes.map((kinds) => ({ kinds, due: 0, used: 0, failures: 0 }));
+  readonly #lanes: Lane[] = outputKind.options.map((kind) => ({ kind, due: 0, used: 0, failures: 0 }));
   #timer: NodeJS.Timeout | undefined;
   #places: { readonly listing: string; readonly all: readonly Place[] } | undefined;
   #error: string | undefined;
@@ -85,9 +83,7 @@ export class Outputs {
     if (this.#places?.listing !== listing) this.#places = { listing, all: (await readPlaces(store)).places };
     let changes: string[] | undefined;
     for (const lane of this.#lanes.filter(({ running }) => !running)) {
-      const own = this.#places.all.filter(
-        (place) => lane.kinds.some((kind) => kind === place.kind) && !isPaused(store, place),
-      );
+      const own = this.#places.all.filter((place) => place.kind === lane.kind && !isPaused(store, place));
       if (own.length > 0) changes ??= await Promise.all(logs.map(listed));
       const seen = digestOf(
         changes,
@@ -112,7 +108,7 @@ export class Outputs {
     };
     try {
       if (!lane.child?.isAlive()) lane.child = forkChild<PublisherMethods>(programPath('publisher'), { exitError });
-      const input = { kinds: [...lane.kinds], logs: followsLogs ? ('follow' as const) : ('restart' as const) };
+      const input = { kinds: [lane.kind], logs: followsLogs ? ('follow' as const) : ('restart' as const) };
       const results = await lane.child.call('updateOutputs', { address, catalogue: catalogue.file(), jobs, input });
       this.#error = undefined;
       for (const { place, problems } of results)

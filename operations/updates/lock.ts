@@ -34,7 +34,10 @@ const busy = (): Error =>
 export const lockUpdates = (store: Store): Promise<AsyncDisposable> =>
   take(store, { name: 'update-lock', prefix: 'updates/lease/', renewal: 60_000, lifetime: 900_000 });
 
-/** Waits while another run writes this output. Its lease is short, so that a killed server delays no mask for long. */
+/** Milliseconds. A `push --follow` keeps its lock for as long as its engine is down. */
+const maxWait = 120_000;
+
+/** Waits a while if another run writes this output. Its lease is short, so that a killed server delays no mask for long. */
 export function lockOutput(
   store: Store,
   output: Pick<Place, 'kind' | 'place'>,
@@ -54,6 +57,12 @@ export function lockOutput(
     retries: Number.POSITIVE_INFINITY,
     minTimeout: 100,
     maxTimeout: 2_000,
+    maxRetryTime: maxWait,
+  }).catch((error: Error) => {
+    if (!shouldRetry({ error })) throw error;
+    throw new MinutebookError('conflict', `Another run is writing ${output.place}.`, {
+      advice: 'Wait until it has ended.',
+    });
   });
 }
 

@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { lockOutput } from '#operations/updates/lock.ts';
 import { openFolderStore } from '#pipeline/store/objects/folder.ts';
+import { makePdf } from '#tests/apps/command.ts';
 import { openArchive } from '../../../index.ts';
 import { clerkIn, meetings } from '../../operations/updates/clerk.ts';
 import { openDesk } from '../../operations/updates/desk.ts';
@@ -151,4 +152,33 @@ it('says that an output is behind while it takes long to write', async () => {
   await lock?.[Symbol.asyncDispose]();
   await updating;
   expect(await codes()).toEqual([]);
+});
+
+it('drops the text of a paper when a stricter answer hides it, and the name of a file with a mask', async () => {
+  const { must, at, save } = clerkIn();
+  await save('in/complaint-hq.pdf', {});
+  const lines = [
+    'Wrenbury Heath Parish Council',
+    'Agenda for the meeting to be held on 11 February 2025',
+    'The Board met in closed session first. It discussed the salary of the lengthsman.',
+    '1. Allotments',
+    'To consider the hedge.',
+    '2. The clock',
+    'To consider its repair.',
+  ];
+  fs.writeFileSync(at('in/agenda.pdf'), await makePdf([{ lines }]));
+  await must('import', 'in', '--already-public', '--ocr', 'never');
+  const text = () => must('export', '--to', 'json', '--out', 'data').then(() => textIn(at('data')));
+  const first = await text();
+  expect([first.includes('lengthsman'), first.includes('complaint-hq')]).toEqual([true, true]);
+  await must('masks', 'add', 'Hester Quill');
+  await must('publication', 'in', '--by-wording');
+  expect(await text()).not.toMatch(/lengthsman|complaint-hq/);
+
+  fs.rmSync(at('data/changes'), { recursive: true });
+  await must('masks', 'add', 'Owen Tarrant');
+  await text();
+  const { firstChange, lastChange } = jsonIn(at('data'), 'datapackage.json').minutebook;
+  expect([firstChange, lastChange]).toEqual([3, 3]);
+  expect(await follower(inFolder(at('data')), firstChange)()).toEqual(entriesIn(at('data')));
 });

@@ -1,4 +1,5 @@
 // The order in which a dataset is written, and what an interruption leaves.
+
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -6,6 +7,7 @@ import { openDatasetFolder } from '#exports/dataset/folder.ts';
 import { announce } from '#exports/dataset/package.ts';
 import { synchronise } from '#exports/output/sync.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { entriesIn, follower, inFolder } from './reader.ts';
 
@@ -16,6 +18,11 @@ const [one, two, three] = ['1', '2', '3'].map((digit) => `meetings/${digit.repea
   string,
   string,
 ];
+
+function make(content: string): Buffer {
+  if (content === 'invalid') throw new MinutebookError('internal', 'It is invalid.');
+  return Buffer.from(content);
+}
 
 /** Returns its steps. With `failAt`, that step fails, as if the process had been killed before it. */
 async function write(folder: string, contents: Record<string, string>, failAt = -1): Promise<string[]> {
@@ -37,12 +44,12 @@ async function write(folder: string, contents: Record<string, string>, failAt = 
     destination,
     earlier,
     files: [
-      ...Object.entries(contents).map(([name, key]) => ({ name, key, content: () => Buffer.from(key) })),
+      ...Object.entries(contents).map(([name, key]) => ({ name, key, documents: [], content: () => make(key) })),
       {
         name: 'datapackage.json',
         rank: 1,
         async content(progress) {
-          lastChange = await announce(destination, earlier, progress);
+          ({ lastChange } = await announce(destination, earlier, progress));
           return Buffer.from(String(lastChange));
         },
       },
@@ -87,4 +94,14 @@ it.each([0, 1, 2, 3, 4, 5, 6])('leads a follower to the same files after a crash
       String(fs.readdirSync(path.join(folder, 'changes')).length),
     );
   }
+});
+
+it('takes away a file that cannot be made, and writes the others before it fails', async () => {
+  const folder = emptyFolder();
+  const catchUp = follower(inFolder(folder));
+  await write(folder, before);
+  await catchUp();
+  await expect(write(folder, { ...after, [two]: 'invalid' })).rejects.toThrow('It is invalid.');
+  expect([...entriesIn(folder).keys()]).toEqual([three]);
+  expect(await catchUp()).toEqual(entriesIn(folder));
 });

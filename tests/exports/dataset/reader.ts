@@ -94,9 +94,9 @@ export async function textIn(folder: string): Promise<string> {
 }
 
 /** Keeps a copy of the meetings and papers by reading only `changes/`. `catchUp` gives their digests by name. */
-export function follower(fetch: Fetch) {
+export function follower(fetch: Fetch, first = 1) {
   const files = new Map<string, string>();
-  let next = 1;
+  let next = first;
   return async function catchUp(): Promise<Map<string, string>> {
     for (let lines = await fetch(`changes/${next}.ndjson`); lines; lines = await fetch(`changes/${++next}.ndjson`))
       for (const line of lines.toString().trim().split('\n')) {
