@@ -37,6 +37,8 @@ const maxWords = 8;
 const maxMiddleNames = 2;
 /** A shorter surname is found by chance at the end of an address. */
 const minEmbeddedLength = 4;
+/** Characters of one name in a list. */
+const maxEntryLength = 80;
 
 const isParticle = ({ key }: NameWord): boolean => nameParticles.has(key) || ['d', 'l', 't'].includes(key);
 const isInitial = ({ key, isCapitalised }: NameWord): boolean => isCapitalised && key.length === 1;
@@ -203,7 +205,13 @@ function isInvertedName(source: WordedText, surname: NameWord, other: NameWord):
   if (places.some((at) => neighbour(source, at, -1) && !neighbour(source, at, 1))) return false;
   const { end } = runFrom(source, words.indexOf(other), 1, /^ $/u).at(-1) ?? other;
   const [before, after] = [text.slice(Math.max(0, surname.start - 2), surname.start), text.slice(end, end + 2)];
-  return after.startsWith(';') || (/(?:^|[\n\f\t;–]) ?$/u.test(before) && /^ ?(?:[(–\t\n\f]|$)/u.test(after));
+  const opensEntry = /(?:^|[\n\f\t;–]) ?$/u.test(before);
+  // After a label, the next entry must have the same form: "Present: Cole, Amy; Reed, Ben".
+  return after.startsWith(';')
+    ? opensEntry ||
+        (/: ?$/u.test(before) &&
+          /^; \p{Lu}[^,;:\n]+, [^,;:\n]+(?:[;.\n]|$)/u.test(text.slice(end, end + maxEntryLength)))
+    : opensEntry && /^ ?(?:[(–\t\n\f]|$)/u.test(after);
 }
 
 /** Whether an e-mail address has the whole name, the surname, or neither. */

@@ -76,7 +76,11 @@ it.each([
   ['en', 'Present: Ada Plum\nVindum, Plum', 1],
   ['da', 'Imod stemte Vindum, Holm Berg og Krog.', 1],
   ['de', 'Dagegen: Vindum, Pflaum sowie Ried', 1],
+  ['en', 'Objections: Reed, Vindum, Plum; in favour: Cole', 1],
+  ['en', 'Objections: Vindum, Plum; in favour: Cole, Reed', 1],
+  ['en', 'Letters came from Vindum, Plum; none was late.', 1],
   ['en', 'Present: Vindum, Ada; Reed, Cora', 0],
+  ['en', 'Present: Reed, Cora; Vindum, Ada; Cole, Amy', 0],
   ['en', 'Present\nVindum, Ada Mary (Chair)\nReed, Cora', 0],
   ['en', 'We thanked Ada Vindum. The order was signed Vindum, Ada and dated.', 0],
 ])('in %s, tells a list of surnames from an inverted name: %j', (language, text, count) => {
