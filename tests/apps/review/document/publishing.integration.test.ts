@@ -100,8 +100,11 @@ it('shows the words that close an item', async () => {
 });
 
 it('shows what a version has lost since its approval, and compares it with another', async () => {
-  const version = (word: string) =>
-    makePdf([{ lines: [...minutes(2017).map((line) => line.replace('!', '')), `The quay should ${word} sold.`] }]);
+  // With contact details, the key would ask before it approves.
+  const lines = minutes(2017).flatMap((line) =>
+    /Heron|phone/.test(line) ? [] : line.replace(/!| of Dexter Oakes/, ''),
+  );
+  const version = (word: string) => makePdf([{ lines: [...lines, `The quay should ${word} sold.`] }]);
   await openDocument(page, await upload(server, await version('not be'), 'board-2017.pdf'));
   await correct(page, 'g');
   await openDocument(page, await upload(server, await version('be'), 'board-2017.pdf'));
