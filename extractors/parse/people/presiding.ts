@@ -2,7 +2,9 @@
 import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
 import { perLexicon } from '#extractors/languages/lexicon.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
+import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { cueMatcher, findCues } from './cues.ts';
 import { peopleBeside } from './name-ends.ts';
 
@@ -13,6 +15,11 @@ const cuesOf = perLexicon(({ language }) =>
   ),
 );
 
+/** A sentence that has one of these may name the absent chair beside the words for presiding. */
+const absencesOf = perLexicon(({ language: { presence } }) =>
+  listMatcher([...presence.absence, ...presence.absentee, ...presence.absences.flatMap(([, phrases]) => phrases)]),
+);
+
 /** The names in the header and the opening items. Later ones may be those of other meetings. */
 export function presidingIn({ layout, folded, lexicon, items }: Segmented): string[] {
   const opening = { start: 0, end: items[t.openingItems]?.heading.start ?? layout.bodyEnd };
@@ -20,6 +27,7 @@ export function presidingIn({ layout, folded, lexicon, items }: Segmented): stri
   const isTitle = (cue: string): boolean =>
     (cue.match(/\p{L}{1,40}/gu) ?? []).filter((word) => !lexicon.language.meeting.articles.includes(word)).length === 1;
   return sentencesIn(layout.text, opening, lexicon)
+    .filter((sentence) => !hasPhrase(absencesOf(lexicon), sliceOf(folded, sentence)))
     .flatMap((sentence) => findCues(cuesOf(lexicon), folded, sentence))
     .filter(({ side, whole, people }) => side !== 'left' || !isTitle(folded.slice(whole.start, people.start)))
     .flatMap(
