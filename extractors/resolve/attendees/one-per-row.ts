@@ -82,12 +82,16 @@ export function rowHasOnePerson(readings: readonly Attendee[], tagging: Tagging)
     const isPairs =
       people === 0 &&
       run.every(({ cells, isTabbed }) => !isTabbed && cells.length === 2 && namesIn(cells[0]).length > 0);
+    // The pairs of a line with commas alone are only a guess, so they need more addresses.
+    const isGuessed = run.some(({ cells, isTabbed }) => isTabbed && layout.text[cells[0]?.end ?? 0] !== '\t');
+    const minPlaces = (isGuessed ? 1 - minPlaceShare : minPlaceShare) * run.length;
+    const isTable = !isGuessed && run.every(({ isTabbed }) => isTabbed);
     for (const [c, cells] of (people < 0 ? [] : columns).entries()) {
       const named = cells.filter((cell) => namesIn(cell).length === 1).map(wordsOf);
       const isAttribute = isPairs
         ? named.length >= (1 - minPlaceShare) * run.length
-        : c > people && areParties(named, layout.text);
-      if (c === people || !(isAttribute || cells.filter(isPlace).length >= minPlaceShare * run.length)) continue;
+        : isTable && c > people && areParties(named, layout.text);
+      if (c === people || !(isAttribute || cells.filter(isPlace).length >= minPlaces)) continue;
       for (const { cells: own } of run)
         for (const each of namesIn(own[c])) {
           const isTitled = each.entry?.titles.some(({ end }) => end <= nameSpanOf(each).start);
@@ -102,9 +106,9 @@ export function rowHasOnePerson(readings: readonly Attendee[], tagging: Tagging)
   return readings.flatMap((each) => changed.get(each) ?? each);
 }
 
-/** One of them stands in two rows, and none anywhere else in the minutes. */
+/** Half of them stand in several rows, and none anywhere else in the minutes. */
 const areParties = (names: readonly string[], text: string): boolean =>
-  new Set(names).size < names.length &&
+  2 * names.filter((name) => names.indexOf(name) < names.lastIndexOf(name)).length >= Math.max(1, names.length) &&
   names.every((name) => text.split(name).length - 1 === names.filter((other) => other === name).length);
 
 /** "Holm Estates Ltd" */
