@@ -69,13 +69,14 @@ export function isBareTable({ place, marked, isAdded }: Reading): boolean {
  */
 export function takesReported({ head }: PrintedSum, { place, operative }: Reading): boolean {
   const { decision, segment } = place;
-  if (dropped.has(decision.outcome) && !decision.typed?.includes('outcome')) return false;
   const bodiesOf = (role: SectionRole): Span[] =>
     segment.sections.flatMap((each) => (each.role === role ? each.body : []));
+  const isLabelled = sharedLength(bodiesOf('decision'), place.passages) > 0;
+  // In running text, a withdrawn motion has named its sum in an earlier sentence.
+  const isDropped = dropped.has(decision.outcome) && (isLabelled || decision.outcome !== 'withdrawn');
+  if (isDropped && !decision.typed?.includes('outcome')) return false;
   const recommended = bodiesOf('recommendation');
-  const isAnswer =
-    sharedLength(bodiesOf('decision'), place.passages) > 0 &&
-    operative.some(({ evidence }) => sharedLength(evidence, recommended) > 0);
+  const isAnswer = isLabelled && operative.some(({ evidence }) => sharedLength(evidence, recommended) > 0);
   return decision.outcome !== 'rejected' && (!isAnswer || head === 'payments');
 }
 
