@@ -21,13 +21,17 @@ const maxNameLength = 11;
 /** Letters that stay of a masked name, unless they are all of it. */
 const endingLength = 3;
 
-/** A name is a capitalised word that no sentence has in lowercase. */
+/** A name is a word that no sentence has in lowercase, or a short one that mostly stands before a surname, like "Per". */
 export function examplesOf(sentences: readonly Sentence[]): Example[] {
-  const printed = new Set(sentences.flatMap(({ text }) => text.match(/\p{L}+/gu) ?? []));
+  const all = sentences.map(({ text }) => text).join('\n');
+  const uses = (pattern: RegExp): Map<string, string[]> =>
+    Map.groupBy(all.match(pattern) ?? [], (word) => word.toLowerCase());
+  const [lowercase, given] = [uses(/(?<!\p{L})\p{Ll}+/gu), uses(/\p{Lu}\p{Ll}{1,2}(?= \p{Lu}\p{Ll})/gu)];
+  const isName = (word: string): boolean => (lowercase.get(word)?.length ?? 0) <= (given.get(word)?.length ?? 0);
   const masked = (word: string): string =>
-    word.length === 1 || word.length > maxNameLength || printed.has(word.toLowerCase())
-      ? word
-      : `Xx${word.length > endingLength ? word.slice(-endingLength) : ''}`;
+    word.length > 1 && word.length <= maxNameLength && /^\p{Lu}/u.test(word) && isName(word.toLowerCase())
+      ? `Xx${word.length > endingLength ? word.slice(-endingLength) : ''}`
+      : word;
   return sentences.map(({ text, ...sentence }) => {
     const lexicon = lexiconFor(sentence.language);
     const nameless = verdictFeatures(text.replaceAll(/\p{L}+/gu, masked), lexicon);

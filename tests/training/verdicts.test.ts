@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { examplesOf } from '#training/verdicts/examples.ts';
+import { fitVerdicts } from '#training/verdicts/fit.ts';
+
+it('keeps names out of the weights, also where they open a sentence', () => {
+  const labelled = [
+    ['Zelda Quill stemte imod.', 'none'],
+    ['Imod stemte Ida.', 'none'],
+    ['Godkendt.', 'adopted'],
+    ['Sagen blev godkendt.', 'adopted'],
+  ] as const;
+  const sentences = labelled.flatMap(([text, meaning]) =>
+    Array.from({ length: 5 }, () => ({ language: 'da', organisation: 'holmby', text, meaning })),
+  );
+  const weights = JSON.stringify(fitVerdicts(examplesOf(sentences)));
+  expect(weights).toContain('word godkendt');
+  expect(weights).not.toMatch(/zelda|quill|\bida\b/u);
+});
