@@ -1,4 +1,4 @@
-// The sample that the project began with comes out exactly: its decision runs over a page break and a running header.
+// The sample that the project began with comes out exactly: its three decisions run over a page break and a running header.
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
@@ -15,8 +15,10 @@ it.skipIf(!whereShared(sample))('reads the given sample exactly (skipped without
   expect([record.meeting.body, record.meeting.date]).toEqual(['Direktionen', '2022-10-12']);
   const [item, ...others] = record.items;
   expect(others).toEqual([]);
-  expect(item?.decisions).toHaveLength(1);
-  expect(item?.decisions[0]?.text).toMatch(/^TRIO-stormøde .{1000,1300} kompetenceplanens bestemmelser\.$/u);
+  expect(item?.decisions.map(({ outcome }) => outcome)).toEqual(['noted', 'adopted', 'adopted']);
+  expect(item?.decisions.map(({ text }) => text).join(' ')).toMatch(
+    /^TRIO-stormøde .{1000,1300} kompetenceplanens bestemmelser\.$/u,
+  );
   expect(item?.decisions[0]?.text).toContain(
     'Det behandles i Hovedudvalget den 11. november, Økonomiudvalget d. 6. december',
   );
