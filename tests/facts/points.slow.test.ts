@@ -6,7 +6,7 @@ import type { Edit } from '#schemas/edits/correction.ts';
 import type { Decision, Item } from '#schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
-import { rows, testFacts } from './table.ts';
+import { miss, rows, testFacts } from './table.ts';
 
 /** The labels, the lead-in, and three points, each with the word by which it is known here. */
 const forms = {
@@ -63,6 +63,12 @@ testFacts([
     ['Godkendt med undtagelse af punkt 2.', 'adopted 13, unknown 2'],
     ['Byrådet besluttede, at punkt 2 udsættes.', 'postponed 2'],
     ['Ad 1. Godkendt.', 'adopted 1'],
+    ['Punkt 2 blev udsat. Indstillingen blev herefter godkendt.', 'postponed 2, adopted 13', miss('postponed 2')],
+    ['Punkt 2 udgår. Godkendt.', 'withdrawn 2, adopted 13', miss('withdrawn 2')],
+    ['Godkendt, idet beløbet i punkt 1 ændres til 30.000 kr.', 'adopted-amended 123'],
+    ['Indstillingen blev godkendt med den tilføjelse til punkt 3, at skolen høres.', 'adopted-amended 123'],
+    ['Ikke godkendt, idet punkt 2 er for dyrt.', 'rejected 123'],
+    ['Byrådet godkendte efter en drøftelse punkt 1 i indstillingen.', 'adopted 1'],
     ['Godkendt.\nBo Ek kan ikke tiltræde pkt. 2.', 'adopted 123'],
     ['Godkendt med følgende bemærkninger:\n1. Skolen høres.\n2. Åbningen udsættes ikke.', 'adopted 123'],
     ['Ikke godkendt, idet byrådet har godkendt en anden plan.', 'rejected 123'],
@@ -89,7 +95,10 @@ testFacts([
   ]),
   ...rows('sv', read('sv'), [['Punkt 1-2 godkänns. Punkt 3 avslås.', 'adopted 12, rejected 3']]),
   ...rows('de', read('de'), [['Ziffer 1 und 2: Beschlossen.\nZiffer 3: Abgelehnt.', 'adopted 12, rejected 3']]),
-  ...rows('no', read('no'), [['Punkt 1 vedtatt. Punkt 2 og 3 utsettes.', 'adopted 1, postponed 23']]),
+  ...rows('no', read('no'), [
+    ['Punkt 1 vedtatt. Punkt 2 og 3 utsettes.', 'adopted 1, postponed 23'],
+    ['Bo Ek foreslo at punkt 2 utsettes. Forslaget falt. Innstillingen ble vedtatt.', 'adopted 123'],
+  ]),
 ]);
 
 it('gives a vote and its dissent to their point', async () => {
@@ -108,6 +117,7 @@ it('gives a vote and its dissent to their point', async () => {
 it.each([
   [refused, [[], [40_000], []]],
   ['Godkendt.', [[40_000]]],
+  ['Godkendt, idet tidsplanen i punkt 1 ændres.', [[40_000]]],
   ['Udsat.', [[]]],
 ])('takes only the sums of its own points: %s', async (decision, expected) => {
   const background = '!Sagsfremstilling\nFra 2015 til 2020 har havnen samlet kostet 48.500.000 kr.';
@@ -145,7 +155,8 @@ it('takes a table of payments whole', async () => {
   const lines = table.map((row) => row.replaceAll(/([^|]+)\|/gu, (_, cell: string) => cell.padEnd(28)));
   const text = [...lines, 'RESOLVED that the payments be approved.'].join('\n');
   const { record } = await extractPages(itemMinutes('en', text, { title: 'Payments' }));
-  expect(record.items[1]?.decisions[0]?.operative?.length ?? 0).toBeOneOf([0, 3]);
+  const operative = record.items[1]?.decisions[0]?.operative?.map((each) => each.text.split(/\s/u)[0]);
+  expect(operative).toEqual(['Ashby', 'Elm', 'Garland']);
 });
 
 it.each<[Code, string, string, (string | null)[]]>([

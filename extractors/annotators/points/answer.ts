@@ -7,6 +7,7 @@ import { byStart, hull, spansIn } from '#extractors/annotations/spans.ts';
 import { referenceIn } from '#extractors/assemble/details/reference.ts';
 import type { Draft } from '#extractors/assemble/draft.ts';
 import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { learned } from '#extractors/parse/verdicts/meaning.ts';
 import type { Verdict } from '#extractors/parse/verdicts/verdicts.ts';
 import { wordCount } from '#extractors/text/characters.ts';
 import { outside, overlaps, type Span } from '#extractors/text/span.ts';
@@ -71,12 +72,14 @@ export function answerOf(
   const motions = run.flatMap(({ lostMotions }) => lostMotions);
   const passages = outside({ start, end }, motions, segmented.layout.text);
   const isUnsure = clauses.some((each) => each.chance < minSure || (passing.has(outcome) && each.mayRefuse));
+  const doubtful = isUnsure || clauses.length === 0;
   const stated = outcomeIn(segmented, clauses.slice(0, 1));
   const decision: DecisionAnnotation = {
     ...decisionAt(passages, whole, answering, motions),
     ...(operative && { operative }),
     ...(stated?.outcome === outcome && { outcomeWords: stated.span }),
-    doubtful: isUnsure || clauses.length === 0,
+    // Word lists give no chances, so what they have read is judged like any other decision.
+    ...((doubtful || learned.includes(segmented.lexicon.language.code)) && { doubtful }),
   };
   return decided(decision, { proposed: outcome });
 }

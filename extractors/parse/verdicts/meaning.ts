@@ -19,7 +19,8 @@ export interface Clause extends Span {
   readonly mayRefuse: boolean;
 }
 
-const learned: readonly string[] = ['da', 'sv', 'en'];
+/** The languages that the model reads. */
+export const learned: readonly string[] = ['da', 'sv', 'en'];
 const refusals: readonly Meaning[] = ['rejected', 'postponed', 'referred', 'withdrawn'];
 const ofMatter = [
   ['motion-lost', 'rejected'],

@@ -6,6 +6,7 @@
 import { hull, sameSpan, spansIn } from '#extractors/annotations/spans.ts';
 import { perLexicon } from '#extractors/languages/lexicon.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
+import { wordCount } from '#extractors/text/characters.ts';
 import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher } from '#extractors/text/phrases/matcher.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
@@ -32,6 +33,8 @@ export interface Verdict extends Span {
 const minChance = 0.5;
 /** From this chance, a later sentence puts off what was discussed. */
 const minPutOff = 0.8;
+/** Words of a verdict that names the recommendation, and no matter of its own. */
+const maxWholeWords = 6;
 
 const matchers = perLexicon(({ language: { details } }) => ({
   rest: listMatcher(details.rest),
@@ -58,13 +61,7 @@ export function verdictsIn(decision: Span, count: number, segmented: Segmented):
   return [undefined, ...labels].flatMap((label, i) => {
     const text = { start: label?.end ?? decision.start, end: labels[i]?.start ?? decision.end };
     const clauses = sentencesOf(text, mentions, segmented).flatMap((each) => clausesOf(each, mentions, segmented));
-    const named = clauses.flatMap((clause, at) => {
-      const points = spansIn(mentions, clause).flatMap((each) => each.points);
-      const isRest = count > 1 && points.length === 0 && has(matchers(segmented.lexicon).rest, clause, segmented);
-      const isOwn = label && !clauses.slice(0, at).some(isVerdict);
-      const isNamed = (points.length > 0 || isRest) && !isOwn && (isVerdict(clause) || isException(clause, segmented));
-      return isNamed ? { start: clause.start, points: isRest ? ('rest' as const) : points } : [];
-    });
+    const named = headsAmong(clauses, mentions, label !== undefined, count, segmented);
     const heads = [{ start: label?.start ?? text.start, points: label?.points ?? ('rest' as const) }, ...named];
     return heads.flatMap(({ start, points }, at) => {
       const span = trimmed(segmented.layout.text, { start, end: heads[at + 1]?.start ?? text.end });
@@ -72,6 +69,58 @@ export function verdictsIn(decision: Span, count: number, segmented: Segmented):
       return span.start < span.end ? { ...own, ...reading(spansIn(clauses, span), segmented) } : [];
     });
   });
+}
+
+/** The clauses that open a verdict on other points than those before them. */
+function headsAmong(
+  clauses: readonly Clause[],
+  mentions: readonly Reference[],
+  isLabelled: boolean,
+  count: number,
+  segmented: Segmented,
+): Pick<Verdict, 'start' | 'points'>[] {
+  const heads: Pick<Verdict, 'start' | 'points'>[] = [];
+  for (const [at, clause] of clauses.entries()) {
+    const mentioned = spansIn(mentions, clause);
+    const isAside = !isLabelled && heads.length === 0 && isRemarkOn(mentioned, clause, segmented);
+    const points = isAside ? [] : mentioned.flatMap((each) => each.points);
+    const isRest = count > 1 && mentioned.length === 0 && has(matchers(segmented.lexicon).rest, clause, segmented);
+    const isOwn = isLabelled && !clauses.slice(0, at).some(isVerdict);
+    const isNamed = (points.length > 0 || isRest) && !isOwn && (isVerdict(clause) || isException(clause, segmented));
+    // A member's proposal that falls disposes of no point.
+    const falls = clauses.slice(at + 1).some(({ meaning }) => meaning === 'motion-lost' || meaning === 'rejected');
+    if (isNamed && !(falls && opensProposal(clause, segmented)))
+      heads.push({ start: clause.start, points: isRest ? 'rest' : points });
+  }
+  return heads;
+}
+
+/** A bare verdict, or a short one on the recommendation: "Ikke godkendt", "Indstillingen blev herefter godkendt". */
+function isOnWhole(span: Span, segmented: Segmented): boolean {
+  const { folded, lexicon } = segmented;
+  if (has(matchers(lexicon).recommendations, span, segmented))
+    return wordCount(folded, span.start, span.end) <= maxWholeWords;
+  const stated = outcomeIn(segmented, [span])?.span;
+  const rest = stated ? `${folded.slice(span.start, stated.start)} ${folded.slice(stated.end, span.end)}` : '';
+  const others = rest.match(/\p{L}{1,40}/gu) ?? [];
+  return stated !== undefined && others.every((word) => hasPhrase(resultMatchers(lexicon).negations, word));
+}
+
+/** Only a remark on the whole verdict mentions the points: "Godkendt, idet beløbet i punkt 1 ændres". */
+function isRemarkOn(mentioned: readonly Span[], clause: Clause, segmented: Segmented): boolean {
+  if (mentioned.length === 0) return false;
+  const { folded, lexicon, layout } = segmented;
+  const { details, general } = lexicon.language;
+  const { start, end } = hull(mentioned);
+  const words = Array.from(folded.slice(clause.start, start).matchAll(/,|\p{L}{1,40}/gu));
+  const at = words.findIndex(([word]) => word === ',' || details.remarks.includes(word));
+  const [joint, next = ''] = [words[at], words[at + 1]?.[0]];
+  if (!joint || at === 0 || general.that.includes(next)) return false;
+  // A point that ends the sentence may limit the verdict: "Godkendt med hensyn til punkt 1".
+  const goesOn = /\p{L}/u.test(folded.slice(end, clause.end));
+  const isRemark = goesOn || (joint[0] === ',' ? details.remarks.includes(next) : clause.meaning === 'adopted-amended');
+  const lead = trimmed(layout.text, { start: clause.start, end: clause.start + joint.index });
+  return isRemark && isOnWhole(lead, segmented) && isVerdict(clauseAt(lead, segmented));
 }
 
 /** The entries of a list that a sentence announces are its content: "Approved with these remarks: 1. … 2. …". */
