@@ -12,6 +12,7 @@ import {
   type GivenAnswer,
   inForce,
   readSignature,
+  type Signature,
 } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { listDocuments } from '#pipeline/store/records/repository.ts';
@@ -32,11 +33,23 @@ export type Restricted = NonNullable<AnswerReport['stillRestricted']>;
 
 /** How a file came by the answer that an opening would replace. */
 interface Restriction {
-  readonly answer: GivenAnswer;
+  /** The position of the first of the answers that have restricted it since it was last open. */
+  readonly since: number;
   /** A person has restricted this document or its body, or taken its approval back. */
   readonly isOwn: boolean;
   /** It was open before, and it is unknown how it was selected: by an earlier release, an import, or a new version. */
   readonly isUnexplained: boolean;
+}
+
+/** An answer in force. */
+interface Step extends Signature {
+  readonly change: GivenAnswer;
+}
+
+/** The answers that a file had when a request reached it. */
+interface Moment {
+  readonly request: string;
+  readonly answers: readonly GivenAnswer[];
 }
 
 const concurrentReads = 16;
@@ -45,8 +58,10 @@ const concurrentReads = 16;
 export async function narrowerRestrictions(store: Store, opening: Opening): Promise<Restricted> {
   const { answer, files, places, isForBody } = opening;
   const histories = await answerHistories(store);
-  const restrictions = await restrictionsOf(store, opening, histories);
-  if (restrictions.size === 0) return [];
+  const opened = new Set([...files].filter((file) => isStricter(answerAfter(histories.get(file) ?? []), answer)));
+  if (opened.size === 0) return [];
+  const steps = await stepsOf(store, files, histories);
+  const unapproved = await withdrawnApprovals(store, opened);
   const { sources } = await readSources(store);
   const restricting = sources.filter((each) => (each.answer || isSubfolder(each)) && isStricter(each.answer, answer));
   const paths = Map.groupBy(await filesOfSources(store, sources), ({ id }) => id);
@@ -58,15 +73,14 @@ export async function narrowerRestrictions(store: Store, opening: Opening): Prom
       folders?.some((folder) => contains(folder, source.place) && !contains(source.place, folder)) ??
       (isSubfolder(source) || around(sources, source.place).length > 1);
     const selected = selection.files.intersection(files);
-    const answers = Array.from(selected, (file) => inForce(histories.get(file) ?? []).map(({ change }) => change));
-    // A restriction that not all the selected files have had is narrower than the selection.
-    const neverHad = lackedBy(answers);
-    const lackedNow = lackedBy(answers.map((all) => all.slice(-1)));
-    for (const file of selected) {
-      const restriction = restrictions.get(file);
-      if (!restriction) continue;
-      const { isOwn, isUnexplained } = restriction;
-      const isPartial = !isForBody && (isUnexplained ? lackedNow : neverHad).includes(restriction.answer);
+    const partial = partialRestrictions([...selected].flatMap((file) => momentsOf(steps.get(file) ?? [])));
+    for (const file of selected.intersection(opened)) {
+      const own = steps.get(file) ?? [];
+      const { since, isOwn, isUnexplained } = restrictionOf(own, opening, unapproved.has(file));
+      const wasPartial = ({ request, answers }: Moment): boolean =>
+        answers.length > since &&
+        !!partial.get(request)?.[isUnexplained ? 'lackedThen' : 'neverHad'].includes(answers.at(-1) ?? 'none');
+      const isPartial = !isForBody && momentsOf(own).some(wasPartial);
       const outer = (paths.get(file) ?? []).flatMap(({ path }) => around(restricting, path));
       const source = outer.find(isInside) ?? (isPartial && !folders && !isUnexplained ? outer[0] : undefined);
       if (selection.isFile || !(isOwn || source || isPartial)) free.add(file);
@@ -83,26 +97,53 @@ const lackedBy = (answers: readonly (readonly GivenAnswer[])[]): GivenAnswer[] =
     answers.some((all) => isStricter(strict, strictestOf(...all))),
   );
 
-async function restrictionsOf(
-  store: Store,
-  { answer, files, isForBody }: Opening,
-  histories: ReadonlyMap<string, readonly AnswerChange[]>,
-): Promise<Map<string, Restriction>> {
-  const opened = new Set([...files].filter((file) => isStricter(answerAfter(histories.get(file) ?? []), answer)));
-  const unapproved = opened.size > 0 ? await withdrawnApprovals(store, opened) : opened;
-  const read = async (file: string): Promise<[string, Restriction]> => {
-    const stack = inForce(histories.get(file) ?? []);
-    const since = stack.findLastIndex(({ change }) => !isStricter(change, answer)) + 1;
-    const scopes = await Array.fromAsync(
-      stack.slice(since),
-      async (given) => (await readSignature(store, file, given)).scope,
-    );
-    const isOwn = unapproved.has(file) || scopes.includes('documents') || (scopes.includes('body') && !isForBody);
-    return [file, { answer: stack.at(-1)?.change ?? 'none', isOwn, isUnexplained: since > 0 && !scopes[0] }];
-  };
-  return new Map(
-    await new PQueue({ concurrency: concurrentReads }).addAll([...opened].map((file) => () => read(file))),
+/** The last is that of the opening itself. */
+const momentsOf = (steps: readonly Step[]): Moment[] =>
+  [...steps, { request: 'opening' }].flatMap(({ request }, at) =>
+    request ? { request, answers: steps.slice(0, at).map(({ change }) => change) } : [],
   );
+
+/**
+ * A restriction that not all the selected files have had is narrower than the selection. That is judged at each request,
+ * because one that restricts them all makes them look alike.
+ */
+function partialRestrictions(
+  moments: readonly Moment[],
+): Map<string, Record<'neverHad' | 'lackedThen', GivenAnswer[]>> {
+  return new Map(
+    Array.from(
+      Map.groupBy(moments, ({ request }) => request),
+      ([request, all]) => [
+        request,
+        {
+          neverHad: lackedBy(all.map(({ answers }) => answers)),
+          lackedThen: lackedBy(all.map(({ answers }) => answers.slice(-1))),
+        },
+      ],
+    ),
+  );
+}
+
+async function stepsOf(
+  store: Store,
+  files: ReadonlySet<string>,
+  histories: ReadonlyMap<string, readonly AnswerChange[]>,
+): Promise<Map<string, Step[]>> {
+  const read = async (file: string): Promise<[string, Step[]]> => [
+    file,
+    await Array.fromAsync(inForce(histories.get(file) ?? []), async (given) => ({
+      ...(await readSignature(store, file, given)),
+      change: given.change,
+    })),
+  ];
+  return new Map(await new PQueue({ concurrency: concurrentReads }).addAll([...files].map((file) => () => read(file))));
+}
+
+function restrictionOf(steps: readonly Step[], { answer, isForBody }: Opening, isUnapproved: boolean): Restriction {
+  const since = steps.findLastIndex(({ change }) => !isStricter(change, answer)) + 1;
+  const scopes = steps.slice(since).map(({ scope }) => scope);
+  const isOwn = isUnapproved || scopes.includes('documents') || (scopes.includes('body') && !isForBody);
+  return { since, isOwn, isUnexplained: since > 0 && !scopes[0] };
 }
 
 /** The files with a meeting whose approval a person has taken back. */

@@ -95,6 +95,44 @@ it('leaves narrower restrictions when a folder or all are opened, until each is 
   expect(await current()).toEqual([true, true, true, false]);
 });
 
+it('opens after a pause only what was open before it', async () => {
+  await using desk = await openDesk();
+  const answer = (request: AnswerRequest) => desk.archive.run('answerPublication', request);
+  const open = await desk.save('web/1.pdf', meetings.december);
+  const closed = await desk.save('staffing/2.pdf', meetings.january);
+  const current = () => Array.fromAsync([open, closed], async (id) => answerAfter(await desk.answersOf(id)));
+  await desk.take(desk.at('web'), { alreadyPublic: true });
+  await desk.take(desk.at('staffing'), { needsApproval: true });
+  await answer({ all: true, answer: 'needs-approval' });
+  for (const _ of ['resumed', 'repeated']) {
+    const { stillRestricted } = await answer({ all: true, answer: 'already-public' });
+    expect(stillRestricted).toEqual([{ place: desk.at('staffing'), files: [closed] }]);
+    expect(await current()).toEqual(['already-public', 'needs-approval']);
+  }
+  await answer({ paths: [desk.at('staffing')], answer: 'already-public' });
+  expect(await current()).toEqual(['already-public', 'already-public']);
+});
+
+it('restricts every file that an address of a source has given', async () => {
+  await using desk = await openDesk();
+  const site = await startCouncilSite();
+  const take = async (name: string, month: keyof typeof meetings) => {
+    const { bytes, id } = await pdfOf(meetings[month]);
+    site.route(`/minutes/${name}`, (_, response) => response.setHeader('content-type', 'application/pdf').end(bytes));
+    await desk.take(`${site.url}/${name}`, { alreadyPublic: true });
+    return id;
+  };
+  const ids = [
+    await take('a/latest.pdf', 'december'),
+    await take('a/latest.pdf', 'january'),
+    await take('b/latest.pdf', 'february'),
+  ];
+  const bytes = Buffer.from(`address,answer\n${site.url}/a/latest.pdf,no\n`);
+  await desk.archive.run('addSources', { name: 'list.csv', bytes, allowPrivateAddresses: true });
+  const answers = await Array.fromAsync(ids, async (id) => (await desk.answersOf(id)).at(-1));
+  expect(answers).toEqual(['needs-approval', 'needs-approval', 'already-public']);
+});
+
 it('restricts a subfolder again when its opening is undone', async () => {
   await using desk = await openDesk();
   await desk.save('in/closed/1.pdf', meetings.december);
