@@ -75,11 +75,12 @@ export class WebDelivery {
       return before !== undefined && before.validators.words === undefined;
     };
     const [leftOut, withdrawn, otherLists]: [WebEntry[], string[], string[]] = [[], [], []];
+    const isHeld = (address: string): boolean => this.#earlier.has(keyOf(address));
     let refused = 0;
     const converter = await acquireConverter();
     try {
       for (const url of urls) {
-        const found = await listAddress(url, { ...this.#options, client: this.#client, converter, isFile });
+        const found = await listAddress(url, { ...this.#options, client: this.#client, converter, isFile, isHeld });
         const start = withoutSecrets(url);
         for (const each of found.entries) this.#documents.set(keyOf(each.address), { ...each, start });
         this.failures.push(...found.gaps);

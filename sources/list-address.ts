@@ -22,7 +22,7 @@ export async function listAddress(url: URL, context: WebContext): Promise<Chosen
     entry.isGiven || isWanted(entry, context) ? 'wanted' : 'others',
   );
   const older = wanted.splice(maxDocuments);
-  const message = `Only the newest ${wanted.length} of ${wanted.length + older.length} documents are taken.`;
+  const message = `Only the newest ${wanted.length} of at least ${wanted.length + older.length} documents are taken.`;
   const gaps = [...listing.gaps];
   if (older.length > 0) gaps.push({ ...failureAt(start, new DownloadError('incomplete', message)), isGap: true });
   const entries: WebEntry[] = [];

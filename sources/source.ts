@@ -78,6 +78,8 @@ export interface WebContext extends SourceFilters {
   readonly quick?: { readonly meetingsFrom: string; readonly changedFrom: string } | undefined;
   /** True if an earlier import got a file there. */
   isFile(address: string): boolean;
+  /** The same, also for a document that was made from replies or pages. Default: `isFile`. */
+  isHeld?(address: string): boolean;
   readonly onPage?: ((pages: number, documents: number) => void) | undefined;
 }
 

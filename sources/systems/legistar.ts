@@ -63,7 +63,7 @@ async function linksAt(page: URL, session: Session): Promise<URL[] | undefined> 
  */
 async function filesOf(own: Event, session: Session): Promise<SystemFile[]> {
   const page = webUrl.safeParse(own.EventInSiteURL).data;
-  const isWanted = session.wants({ day: own.EventDate, body: own.EventBodyName });
+  const isWanted = !session.isFull && session.wants({ day: own.EventDate, body: own.EventBodyName });
   const files: SystemFile[] = [];
   let links: Promise<URL[] | undefined> | undefined;
   for (const name of ['Minutes', 'Agenda'] as const) {
@@ -99,7 +99,7 @@ async function attachmentsOf(root: URL, id: number, session: Session): Promise<S
       const file = webUrl.safeParse(each.MatterAttachmentHyperlink).data;
       if (!file || each.MatterAttachmentIsHyperlink) return [];
       return {
-        url: file,
+        url: session.own(file),
         name: each.MatterAttachmentName,
         kind: 'attachment',
         isOfItem: true,

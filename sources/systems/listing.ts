@@ -1,4 +1,5 @@
 // Lists the meetings of an agenda system as entries and gaps.
+import { isWanted } from '../filters.ts';
 import type { SourceListing, WebContext, WebEntry } from '../source.ts';
 import { DownloadError } from '../web/failures.ts';
 import { addressOf, entriesOf } from './entries.ts';
@@ -17,6 +18,7 @@ export async function listSystem(
 ): Promise<SourceListing | null> {
   const session = new Session(system.name, context, given);
   const [entries, withdrawn] = [new Map<string, WebEntry>(), new Set<string>()];
+  const wanted = new Set<string>();
   let meetings = 0;
   try {
     for await (const meeting of system.meetings(location, session)) {
@@ -24,11 +26,15 @@ export async function listSystem(
       const { hidden = [], open = [] } = Object.groupBy(meeting.files, ({ isHidden }) =>
         meeting.isHidden || isHidden ? 'hidden' : 'open',
       );
-      for (const file of open) session.own(file.url);
+      // An item's file may be anybody's.
+      for (const file of open) if (!file.isOfItem) session.own(file.url);
       for (const file of hidden) withdrawn.add(addressOf(file));
       // A joint meeting is listed under each of its bodies, and a report under each meeting that treats it.
-      for (const entry of entriesOf({ ...meeting, files: open }))
+      for (const entry of entriesOf({ ...meeting, files: open })) {
         if (!entries.has(entry.address) || entry.kind === 'minutes') entries.set(entry.address, entry);
+        if (entry.kind === 'minutes' && isWanted(entry, context)) wanted.add(entry.address);
+      }
+      session.isFull = wanted.size > context.maxDocuments;
       context.onPage?.(session.pages, entries.size);
     }
   } catch (error) {

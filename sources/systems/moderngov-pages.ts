@@ -10,6 +10,7 @@ export interface Listed {
   readonly body: string;
   readonly day: string;
   readonly isCancelled?: boolean;
+  readonly isHidden?: boolean | undefined;
 }
 
 export const pageOf = (root: URL, { bodyId, id }: Pick<Listed, 'bodyId' | 'id'>): URL =>
@@ -30,6 +31,10 @@ function dayIn(text: string): string {
   return (year && localDay.safeParse(new Date(time).toJSON()).data) || '';
 }
 
+/** Of a whole meeting's file, and of an item's, whose title may be "Private Hire Policy". */
+const closedFile = /(?<!non-)\b(?:restricted|exempt|private)\b/i;
+const closedPaper = /^restricted enclosure|\((?:restricted|exempt)\)/i;
+
 interface MeetingPage extends Pick<Listed, 'body' | 'day'> {
   readonly hasMinutes: boolean;
   readonly printed: Pick<SystemFile, 'url' | 'isDraft'> | undefined;
@@ -47,13 +52,15 @@ export async function readMeetingPage(address: URL, session: Session): Promise<M
   const files = links.flatMap(({ url, text }) => {
     const [, owner] = /\/documents\/([a-z])\d{1,10}\//i.exec(url) ?? [];
     const name = text.replace(/(?: ?, item \S{1,20})? ?\w{3,4} [\d.]{1,6} [KM]B$/, '');
-    return owner && !/restricted|exempt|private/i.test(name)
-      ? { url: withSchemeOf(address, new URL(url)), name, isOfItem: owner !== 'g' }
-      : [];
+    const isOfItem = owner !== 'g';
+    const isHidden = (isOfItem ? closedPaper : closedFile).test(name);
+    return owner ? { url: withSchemeOf(address, new URL(url)), name, isOfItem, isHidden } : [];
   });
   const typeOf = ({ url, isOfItem }: (typeof files)[number]): string | null =>
     isOfItem ? null : url.searchParams.get('T');
-  const printed = files.find((file) => typeOf(file) === '1' || (!file.isOfItem && /minutes/i.test(file.name)));
+  const printed = files.find(
+    (file) => !file.isHidden && (typeOf(file) === '1' || (!file.isOfItem && /minutes/i.test(file.name))),
+  );
   if (!printed && !dayIn(when)) throw new DownloadError('unexpected_reply', 'This page of ModernGov shows no meeting.');
   const isDraft = /draft/i.test(`${heading} ${printed?.name}`);
   return {

@@ -53,7 +53,6 @@ const details = z.object({
 type Meeting = z.output<typeof details>['meeting'];
 
 const isClosed = (part: z.output<typeof access>): boolean => !!part.isrestricted || part.isdisplayallowed === false;
-const cancelled = /cancel|postponed|moved/i;
 
 const serviceAt = (root: URL, call: string): URL => new URL(`mgWebService.asmx/${call}`, root);
 
@@ -105,26 +104,30 @@ const attachmentsOf = (root: URL, own: Meeting): SystemFile[] =>
 async function meetingOf(root: URL, listed: Listed, hasService: boolean, session: Session): Promise<SystemMeeting> {
   const address = pageOf(root, listed);
   const minutes = { address, url: address, name: 'Minutes', kind: 'minutes' } as const;
-  const isHeld = session.holds(address);
-  const withdrawn = isHeld ? [{ ...minutes, isHidden: true }] : [];
+  const isPrinted = session.context.isFile(address.href);
+  const withdrawn = session.holds(address) ? [{ ...minutes, isHidden: true }] : [];
   const facts = { day: listed.day, body: listed.body, title: listed.body };
   if (listed.isCancelled) return { ...facts, files: withdrawn };
+  if (listed.isHidden) return { ...facts, isHidden: true, files: [minutes] };
   const url = serviceAt(root, `GetMeeting?lMeetingId=${listed.id}`);
   const content: SystemFile['content'] = async () => {
     const text = documentOf(listed.body, (await session.xml(url, details)).meeting);
     if (text) return { extension: 'html', text };
     throw new DownloadError('not_found', 'ModernGov no longer shows these minutes.', { status: 410 });
   };
-  // The filters leave it out, but a document that was made of it earlier is still compared.
-  if (!session.wants(facts) && !isHeld) return { ...facts, files: [{ ...minutes, url, content }] };
+  // A filter or the limit leaves it out, but a document that was made of it earlier is still compared.
+  if ((session.isFull || !session.wants(facts)) && !isPrinted)
+    return { ...facts, files: [{ ...minutes, url, content }] };
   const own = hasService ? (await session.xml(url, details)).meeting : undefined;
   const wantsPapers = session.wantsAttachments(facts);
   const attachments = own && wantsPapers ? attachmentsOf(root, own) : [];
   if (own && isClosed(own)) return { ...facts, isHidden: true, files: [minutes, ...attachments] };
   if (own && !own.minutepublished && !wantsPapers) return { ...facts, files: withdrawn };
+  const text = own ? documentOf(listed.body, own) : '';
   const page = await readMeetingPage(address, session).catch((error: unknown) => {
     // Printed minutes that are held must not give way to their text because a page fails.
-    if (!own || isHeld || !(error instanceof DownloadError) || error.code === 'unavailable') throw error;
+    const isNeeded = !own || isPrinted || (own.minutepublished && !text);
+    if (isNeeded || !(error instanceof DownloadError) || error.code === 'unavailable') throw error;
   });
   const papers = page?.papers.filter(({ kind }) => wantsPapers && (!own || kind === 'agenda')) ?? [];
   const withFiles = (files: readonly SystemFile[]): SystemMeeting => ({
@@ -133,11 +136,10 @@ async function meetingOf(root: URL, listed: Listed, hasService: boolean, session
     files: [...files, ...papers, ...attachments],
   });
   if (own ? !own.minutepublished : !page?.hasMinutes) return withFiles(withdrawn);
-  const text = own ? documentOf(listed.body, own) : '';
   if (page?.printed && (!text || (await session.mayRequest(page.printed.url))))
     return withFiles([{ ...minutes, ...page.printed }]);
   if (text) return withFiles([{ ...minutes, url, stamp: text, content }]);
-  if (own?.agendaitems.some(isClosed)) return withFiles([{ ...minutes, isHidden: true }]);
+  if (own?.agendaitems.length && own.agendaitems.every(isClosed)) return withFiles([{ ...minutes, isHidden: true }]);
   session.doubt(address, 'This meeting has minutes, but neither a printed file nor the web service gives them.');
   return withFiles([]);
 }
@@ -155,13 +157,20 @@ async function* meetingsInService(
   const last = session.context.papers ? `${new Date().getFullYear() + 1}-12-31` : today();
   const [from, to] = [session.firstDay() ?? '1900-01-01', last].map((each) => each.split('-').reverse().join('/'));
   for (const { committeeid, committeetitle: body, committeedeleted } of bodies) {
-    if (committeedeleted || (bodyId && bodyId !== committeeid)) continue;
+    if (bodyId && bodyId !== committeeid) continue;
     const url = serviceAt(root, `GetMeetings?lCommitteeId=${committeeid}&sFromDate=${from}&sToDate=${to}`);
     const reply = (await session.part(url, () => session.xml(url, meetings)))?.getmeetings;
     const all = reply?.committee.flatMap((each) => each.committeemeetings) ?? [];
     checkCount(url, all, reply?.meetingscount, session);
     for (const { meetingid: id, meetingdate: day, meetingstatus } of session.valid(url, all, header))
-      yield { id, bodyId: committeeid, body, day, isCancelled: cancelled.test(meetingstatus) };
+      yield {
+        id,
+        bodyId: committeeid,
+        body,
+        day,
+        isCancelled: /cancel/i.test(meetingstatus),
+        isHidden: committeedeleted,
+      };
   }
 }
 
@@ -198,7 +207,7 @@ export const modernGov: AgendaSystem = {
     const all = reply
       ? meetingsInService(location, session.valid(url, bodies, committee), session)
       : meetingsOnPages(location, session);
-    for await (const listed of all) {
+    for (const listed of (await Array.fromAsync(all)).sort((one, other) => other.day.localeCompare(one.day))) {
       if (meetingId && meetingId !== listed.id) continue;
       const meeting = await session.part(pageOf(root, listed), () => meetingOf(root, listed, !!reply, session));
       if (meeting) yield meeting;

@@ -44,6 +44,8 @@ export class Session {
   pages = 0;
   /** True once a reply has shown that the system is there. */
   isRecognised = false;
+  /** True once more minutes are listed than are taken. Older meetings are then worth no request. */
+  isFull = false;
   /** The meetings before this day, or their attachments, were not asked for. */
   readonly skipped: { meetings?: string | undefined; attachments?: string | undefined } = {};
   readonly context: WebContext;
@@ -66,9 +68,10 @@ export class Session {
     return (await this.context.client.refusalOf(this.own(url))) === null;
   }
 
-  /** True if an earlier import got a file under this address. */
+  /** True if an earlier import got a document under this address. */
   holds(address: URL): boolean {
-    return this.context.isFile(withoutSecrets(address));
+    const { isFile, isHeld = isFile } = this.context;
+    return isHeld(withoutSecrets(address));
   }
 
   /** False for a meeting that the filters leave out, and that is therefore worth no request. */

@@ -81,6 +81,32 @@ it('makes a document of the text if robots.txt forbids the printed minutes', asy
   expect([entries.map(({ content }) => !!content), codes]).toEqual([[true, true, true], []]);
 });
 
+it('names the ban on a page that alone could give the minutes', async () => {
+  const items =
+    '<agendaitem><isrestricted>True</isrestricted></agendaitem><agendaitem><isrestricted>False</isrestricted></agendaitem>';
+  const head = '<meetingid>1</meetingid><meetingdate>02/05/2024</meetingdate><minutepublished>True</minutepublished>';
+  const { url } = await startModernGov(meetings().slice(0, 1), {
+    '/robots.txt': 'User-agent: *\nDisallow: /ie',
+    [`${service}/GetMeeting`]: `<meeting>${head}<agendaitems>${items}</agendaitems></meeting>`,
+  });
+  expect(await list(url + service)).toMatchObject({ codes: ['forbidden_by_robots'], withdrawn: [] });
+});
+
+it('withdraws a made document that is no longer published, and takes a meeting that was moved', async () => {
+  const { url } = await startModernGov([
+    ...meetings().slice(4),
+    { id: 6, body: 'Audit Committee', day: '2024-02-05', status: 'Moved' },
+  ]);
+  const { rows, withdrawn } = await list(url + service, { isHeld: () => true });
+  expect([rows, withdrawn]).toEqual([[february], [`${url}/ieListDocuments.aspx?CId=1&MId=5`]]);
+});
+
+it('stops asking about older meetings at the limit', async () => {
+  const { url, requests } = await startModernGov(meetings().reverse());
+  expect(await list(url + service, { maxDocuments: 1 })).toMatchObject({ rows: [may], codes: ['incomplete'] });
+  expect(requests.flatMap((each) => each.url.searchParams.get('lMeetingId') ?? [])).toEqual(['1', '3']);
+});
+
 it('says once that a site refuses robots', async () => {
   const { url, requests } = await startModernGov(meetings(), { '/robots.txt': 'User-agent: *\nDisallow: /' });
   expect([(await list(url + service)).codes, requests.length]).toEqual([['forbidden_by_robots'], 1]);

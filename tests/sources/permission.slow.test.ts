@@ -85,6 +85,18 @@ it('covers neither a site nor a portal that the page links to', async () => {
   ]);
 });
 
+it("does not cover the host of an item's file that an agenda system names", async () => {
+  const files = await startFileHost();
+  const type = 'https://schema.oparl.org/1.1/';
+  const auxiliaryFile = { id: '1', name: 'Erlass', accessUrl: `${files.url}/1.pdf` };
+  const { url } = await serve({
+    '/oparl/body/1': ({ origin }) => ({ type: `${type}Body`, name: 'Ulmenau', meeting: `${origin}/meetings` }),
+    '/meetings': () => [{ type: `${type}Meeting`, start: '2024-03-11', agendaItem: [{ auxiliaryFile }] }],
+  });
+  const found = await list(`${url}/oparl/body/1`, { papers: true, withPermission: true });
+  expect([found.rows, found.codes]).toEqual([[], ['forbidden_by_robots']]);
+});
+
 it('says once that the files are forbidden where their redirects lead', async () => {
   const files = await startFileHost();
   const days = [1, 2, 3];
