@@ -34,6 +34,9 @@ it('no file, index, PDF text or page image has a closed or masked word', async (
     const redate = ['metadata', '--store', store.place, '--id', String(id), '--set', `date=2022-01-${10 + index}`];
     if (/doors|sagsnr|part2/.test(String(name))) expect((await minutebook(redate)).code).toBe(0);
   }
+  // It prints nearly the same as another case, so a corrected date does not set them apart.
+  const alike = String(rows.find(({ name }) => name === 'en-exclusion.pdf')?.id);
+  expect((await minutebook(['versions', 'take-out', alike, '--store', store.place])).code).toBe(0);
   await archive.publish(out, { ...options, pdf: false });
   expect(everyText(out).includes('Strandvejen')).toBe(true);
   for (const { id, name } of rows) {
