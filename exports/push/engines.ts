@@ -1,12 +1,13 @@
 // The search engines that `push` supports. Each client is loaded on first use.
 import type { OpenIndex } from './search-index.ts';
 
-export const engines = {
-  opensearch: async (): Promise<OpenIndex> => (await import('./opensearch.ts')).openIndex,
-  meilisearch: async (): Promise<OpenIndex> => (await import('./meilisearch.ts')).openIndex,
-};
+export const engineNames = ['opensearch', 'meilisearch'] as const;
+export type Engine = (typeof engineNames)[number];
 
-export type Engine = keyof typeof engines;
+export const engines: Readonly<Record<Engine, () => Promise<OpenIndex>>> = {
+  opensearch: async () => (await import('./opensearch.ts')).openIndex,
+  meilisearch: async () => (await import('./meilisearch.ts')).openIndex,
+};
 
 export const credentialVariables =
   'MINUTEBOOK_OPENSEARCH_USER and MINUTEBOOK_OPENSEARCH_PASSWORD, or MINUTEBOOK_MEILISEARCH_KEY';

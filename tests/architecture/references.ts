@@ -19,7 +19,8 @@ function declaredNames(statement: Statement): string[] | null {
 
 function referencesIn({ path: file, text, parsed }: SourceFile): References {
   const { staticImports, staticExports, dynamicImports } = parsed.module;
-  const target = (name: string): string => path.posix.join(path.posix.dirname(file), name);
+  const target = (name: string): string =>
+    name.startsWith('#') ? name.slice(1) : path.posix.join(path.posix.dirname(file), name);
   const references: References = new Map();
   const add = (name: string, ...others: string[]) => references.set(name, [...(references.get(name) ?? []), ...others]);
   for (const { moduleRequest, entries } of staticImports)
@@ -35,7 +36,11 @@ function referencesIn({ path: file, text, parsed }: SourceFile): References {
     else if (moduleRequest) add('export *', target(moduleRequest.value));
   }
   const words: { name: string; start: number; end: number }[] = [];
-  new Visitor({ Identifier: (node) => void words.push(node) }).visit(parsed.program);
+  const strings: typeof words = [];
+  new Visitor({
+    Identifier: (node) => void words.push(node),
+    Literal: ({ value, start, end }) => void (typeof value === 'string' && strings.push({ name: value, start, end })),
+  }).visit(parsed.program);
   for (const statement of parsed.program.body) {
     const isWithin = ({ start }: { start: number }): boolean => start >= statement.start && start < statement.end;
     const used = words.filter(isWithin);
@@ -44,7 +49,10 @@ function referencesIn({ path: file, text, parsed }: SourceFile): References {
       ({ start, end }) => !/[^.]\.$/.test(text.slice(start - 2, start)) && !text.startsWith('.input', end),
     );
     const lazy = dynamicImports.filter(isWithin).flatMap(({ moduleRequest: { start, end } }) => {
-      return used.map(({ name }) => `${target(text.slice(start + 1, end - 1))}#${name}`);
+      // The registry names its tasks in strings.
+      return [...used, ...strings.filter(isWithin)].map(
+        ({ name }) => `${target(text.slice(start + 1, end - 1))}#${name}`,
+      );
     });
     for (const name of declaredNames(statement) ?? []) add(name, ...own.map((word) => `${file}#${word.name}`), ...lazy);
   }

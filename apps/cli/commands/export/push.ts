@@ -11,7 +11,7 @@ import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
 import { type Settings, settingsOf } from '#apps/cli/settings.ts';
 import { counted, notice, oneLine, print } from '#apps/cli/terminal.ts';
 import { indexName, passageIndexName } from '#exports/opensearch/index-template.ts';
-import { credentialVariables, type Engine, engines, validIndexName } from '#exports/push/engines.ts';
+import { credentialVariables, type Engine, engineNames, validIndexName } from '#exports/push/engines.ts';
 import type { PushSummary } from '#exports/push/push.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
 import { leftOutText, outdatedText, unclearedText } from './uncleared.ts';
@@ -41,7 +41,7 @@ export function addPush(program: Command): void {
         `interruption. Credentials come from ${credentialVariables}.`,
     )
     .addOption(storeOption())
-    .addOption(new Option('--to <engine>', 'search engine').choices(Object.keys(engines)).makeOptionMandatory())
+    .addOption(new Option('--to <engine>', 'search engine').choices(engineNames).makeOptionMandatory())
     .requiredOption('--url <url>', 'address of the search engine')
     .option('--index <name>', 'name of the index', parseIndex, indexName)
     .option(
