@@ -32,7 +32,7 @@ export const exportFormats: readonly ExportFormat[] = [
 ];
 
 /** It has a writer of its own, because it is updated in place. */
-export const datasetFormat: FormatTraits = {
+const datasetFormat: FormatTraits = {
   name: 'json',
   summary: 'the dataset: a JSON file for each meeting, with schemas, tables and changes; `update` keeps it current',
   publicByDefault: true,

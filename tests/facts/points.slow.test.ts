@@ -6,7 +6,7 @@ import type { Edit } from '#schemas/edits/correction.ts';
 import type { Decision, Item } from '#schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
 import { itemMinutes } from './item-minutes.ts';
-import { miss, rows, testFacts } from './table.ts';
+import { rows, testFacts } from './table.ts';
 
 /** The labels, the lead-in, and three points, each with the word by which it is known here. */
 const forms = {
@@ -63,8 +63,8 @@ testFacts([
     ['Godkendt med undtagelse af punkt 2.', 'adopted 13, unknown 2'],
     ['Byrådet besluttede, at punkt 2 udsættes.', 'postponed 2'],
     ['Ad 1. Godkendt.', 'adopted 1'],
-    ['Punkt 2 blev udsat. Indstillingen blev herefter godkendt.', 'postponed 2, adopted 13', miss('postponed 2')],
-    ['Punkt 2 udgår. Godkendt.', 'withdrawn 2, adopted 13', miss('withdrawn 2')],
+    ['Punkt 2 blev udsat. Indstillingen blev herefter godkendt.', 'postponed 2, adopted 13'],
+    ['Punkt 2 udgår. Godkendt.', 'withdrawn 2, adopted 13'],
     ['Godkendt, idet beløbet i punkt 1 ændres til 30.000 kr.', 'adopted-amended 123'],
     ['Indstillingen blev godkendt med den tilføjelse til punkt 3, at skolen høres.', 'adopted-amended 123'],
     ['Ikke godkendt, idet punkt 2 er for dyrt.', 'rejected 123'],

@@ -62,6 +62,8 @@ export function verdictsIn(decision: Span, count: number, segmented: Segmented):
     const text = { start: label?.end ?? decision.start, end: labels[i]?.start ?? decision.end };
     const clauses = sentencesOf(text, mentions, segmented).flatMap((each) => clausesOf(each, mentions, segmented));
     const named = headsAmong(clauses, mentions, label !== undefined, count, segmented);
+    if (label && labels.length === 1 && named.length === 0 && label.points.length < count)
+      named.push(...restAfterRemoval(clauses, segmented));
     const heads = [{ start: label?.start ?? text.start, points: label?.points ?? ('rest' as const) }, ...named];
     return heads.flatMap(({ start, points }, at) => {
       const span = trimmed(segmented.layout.text, { start, end: heads[at + 1]?.start ?? text.end });
@@ -93,6 +95,13 @@ function headsAmong(
       heads.push({ start: clause.start, points: isRest ? 'rest' : points });
   }
   return heads;
+}
+
+/** The only point that is named is taken out, and the whole then passes: "Punkt 2 udgår. Godkendt." */
+function restAfterRemoval([first, next]: readonly Clause[], segmented: Segmented): Pick<Verdict, 'start' | 'points'>[] {
+  const isRemoved = first && isVerdict(first) && (first.meaning === 'postponed' || first.meaning === 'withdrawn');
+  const passes = next && isVerdict(next) && next.meaning === 'adopted' && isOnWhole(next, segmented);
+  return isRemoved && passes ? [{ start: next.start, points: 'rest' }] : [];
 }
 
 /** A bare verdict, or a short one on the recommendation: "Ikke godkendt", "Indstillingen blev herefter godkendt". */

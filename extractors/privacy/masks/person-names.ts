@@ -210,7 +210,7 @@ function isInvertedName(source: WordedText, surname: NameWord, other: NameWord):
   return after.startsWith(';')
     ? opensEntry ||
         (/: ?$/u.test(before) &&
-          /^; \p{Lu}[^,;:\n]+, [^,;:\n]+(?:[;.\n]|$)/u.test(text.slice(end, end + maxEntryLength)))
+          /^; \p{Lu}[^,;:\n]{1,80}, [^,;:\n]{1,80}(?:[;.\n]|$)/u.test(text.slice(end, end + maxEntryLength)))
     : opensEntry && /^ ?(?:[(–\t\n\f]|$)/u.test(after);
 }
 
