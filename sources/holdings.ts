@@ -28,6 +28,8 @@ interface Place {
   /** `other`: the address has since given other files, whose ids are `followers`. Undefined if nobody can tell. */
   readonly reply: Exclude<Reply, 'refusal'> | 'other' | undefined;
   readonly followers: readonly string[];
+  /** It has made way for a file that the address had given before it, so it was a mistake. */
+  readonly isRevoked: boolean;
   /** Undefined if the part of the list that would have it was not read. */
   readonly isLinked: boolean | undefined;
   /** An agenda system may still serve what it has deleted. */
@@ -48,7 +50,7 @@ export type Sighting = 'shown' | 'gone' | 'unknown';
 export function sightingOf({ places }: HeldFile, isReused: (followers: readonly string[]) => boolean): Sighting {
   if (places.some(({ reply }) => reply === 'file')) return 'shown';
   if (places.some(({ reply }) => reply === undefined)) return 'unknown';
-  return places.every(({ followers }) => isReused(followers)) ? 'shown' : 'gone';
+  return places.every(({ followers, isRevoked }) => !isRevoked && isReused(followers)) ? 'shown' : 'gone';
 }
 
 /** Its maps and sets go by the keys of addresses. */
@@ -156,7 +158,10 @@ export class Holdings {
         const followers = [...new Set(later).difference(new Set(history[at]?.map((each) => each.id)))];
         // What has followed it may have been removed from the archive, and then nobody knows what that was.
         const reply = next ? (later.length > 0 ? 'other' : undefined) : own;
-        const place: Place = { reply, followers, isLinked: this.#links.get(key), needsLink: !!listed };
+        const first = history.findIndex((turn) => turn.some((each) => each.id === id));
+        const before = new Set(history.slice(0, first).flatMap((turn) => turn.map((each) => each.id)));
+        const isRevoked = !!next?.some((each) => before.has(each.id) && followers.includes(each.id));
+        const place: Place = { reply, followers, isRevoked, isLinked: this.#links.get(key), needsLink: !!listed };
         return { id, path: file.relative, place };
       });
     });

@@ -90,7 +90,7 @@ export const meetings = table({
     ),
     same_day_as: link(
       'meetings',
-      'another counted meeting of the body on that day, or one whose file it may have replaced, if there is a `version_warning`',
+      'another counted meeting on that day, or one whose file it may have replaced, if there is a `version_warning`',
     ),
     body_confirmed_by: optional('text', '`person` if one has corrected, reviewed or supplied the body; otherwise null'),
     part: optional(

@@ -152,7 +152,7 @@ export function haveOwnBusiness(one: Version, other: Version): boolean {
 }
 
 /** The other lacks most of the words that only this item of `one` has, and with `byTitle` also its title. */
-function hasOwnItem(one: Version, other: Version, byTitle = false): boolean {
+export function hasOwnItem(one: Version, other: Version, byTitle = false): boolean {
   const [{ headings }, others] = [one.content(), other.content()];
   return headings.some((heading) => {
     if (byTitle && others.headings.some(({ title }) => isSameTitle(title, heading.title))) return false;

@@ -1,6 +1,6 @@
 // Groups the documents of one organization and day into meetings, and chooses those that count.
 
-import { arePartsOfOne, areTwoSittings, type Version } from './comparison.ts';
+import { arePartsOfOne, areTwoSittings, supersedes, type Version } from './comparison.ts';
 import { inReadingOrder } from './extracts.ts';
 import { isOwnSitting, judge, type Verdict } from './judge.ts';
 import { orderOf, unorderedReason } from './order.ts';
@@ -11,7 +11,7 @@ export interface VersionLink {
   readonly supersededBy: string | null;
   readonly meetingKey: string;
   readonly reason: string | null;
-  /** Another meeting of its body and day, if one of the two may be misdated or a version after all. */
+  /** Another meeting of its day, if one of the two may be misdated or a version after all. */
   readonly rival: string | null;
   readonly part: number | null;
   readonly isExtract: boolean;
@@ -71,7 +71,13 @@ export function linkVersions(
       kept.find((other) => other.document === found[0]?.preferred) ??
       own.find((other) => arePartsOfOne(other.document, document)) ??
       own.find((other) => isExtractBeside(other.document, document));
-    const rival = host || document.isPaper ? undefined : own.find((other) => !areTwoSittings(other.document, document));
+    // Only the names of their bodies and a few words have kept these apart.
+    const isAlike = ({ document: other }: Kept): boolean =>
+      isDated && !other.isPaper && !other.isLast && supersedes(other, document, true) !== null;
+    const rival =
+      host || document.isPaper
+        ? undefined
+        : (own.find((other) => !areTwoSittings(other.document, document)) ?? open.find(isAlike));
     kept.push({ document, first: host?.first ?? document, rival: rival?.document, item: found[0]?.item ?? null });
   }
   const links = new Map([...Map.groupBy(kept, ({ first }) => first).values()].flatMap(partLinks));

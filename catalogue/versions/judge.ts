@@ -4,6 +4,7 @@ import { type Candidate, haveOneDay, isNear, yearsApart } from './candidates.ts'
 import {
   fieldsApart,
   hasOtherItems,
+  hasOwnItem,
   hasSameBusiness,
   haveOwnBusiness,
   headersDiffer,
@@ -47,8 +48,18 @@ function areOfTwoBodies(one: Version, other: Version): boolean {
   if (one.names.some((name) => other.names.some((each) => mayBeOneName(each, name)))) return false;
   if (one.isExtract() !== other.isExtract()) return false;
   const [own, others] = [one.content().words, other.content().words];
-  return !own.isSubsetOf(others) && !others.isSubsetOf(own);
+  if (own.isSubsetOf(others) || others.isSubsetOf(own)) return false;
+  // A draft may have the heading of a copied template, and a name that its minutes leave out.
+  return (
+    decidesOn(one, own.difference(others)) ||
+    decidesOn(other, others.difference(own)) ||
+    hasOwnItem(one, other) ||
+    hasOwnItem(other, one)
+  );
 }
+
+const decidesOn = ({ content }: Version, words: ReadonlySet<number>): boolean =>
+  content().headings.some(({ business }) => !business().decided.isDisjointFrom(words));
 
 function byText(preferred: Version, other: Version, isDated: boolean): Verdict | null {
   // A committee's extract is in its council's minutes too, so one that names another body stays with that.

@@ -32,7 +32,7 @@ function asChecked(row: Row, checked?: Checked): Row {
 }
 
 const doubtWarning = 'its file may have replaced that of another meeting';
-const sameDayWarning = 'another meeting of the body has the same date, but other business';
+const sameDayWarning = 'a similar meeting has the same date, but other business';
 
 const written = [
   'superseded_by',

@@ -15,7 +15,9 @@ qualifiers: [ordinær, ordinære, ordinært, ekstraordinær, ekstraordinære, ek
   stiftende]
 annual: [årlig, årlige]
 drafts: [udkast, kladde, foreløbig, ikke-godkendt, koncept]
-revisions: [rettet, rettede, revideret, reviderede, korrigeret, opdateret, endelig, underskrevet, godkendt, anonymiseret]
+revisions: [rettet, rettede, revideret, reviderede, korrigeret, opdateret, endelig, underskrevet, godkendt]
+redactions: [anonymiseret]
+negations: [ikke, ej]
 documents: [referat, protokol, dagsorden, beslutning, budget, version, udgave]
 placeholders: [måned, år, årstal, dag, dato, navn, titel, indsæt, skriv, her, skabelon, dokument, åååå, dagsorden,
   referat, mødereferat, beslutningsreferat, protokol, beslutningsprotokol, endelig, endeligt, godkendt, revideret, åben,

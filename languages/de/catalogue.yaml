@@ -12,8 +12,9 @@ qualifiers: [ordentliche, ordentlichen, außerordentliche, außerordentlichen, �
   jährliche]
 annual: [jährliche]
 drafts: [entwurf, rohfassung, vorläufig, ungenehmigt, nicht-genehmigt, vorabfassung, arbeitsfassung]
-revisions: [korrigiert, berichtigt, geändert, überarbeitet, aktualisiert, endfassung, unterschrieben, genehmigt,
-  geschwärzt]
+revisions: [korrigiert, berichtigt, geändert, überarbeitet, aktualisiert, endfassung, unterschrieben, genehmigt]
+redactions: [anonymisiert, geschwärzt]
+negations: [nicht]
 documents: [protokoll, niederschrift, tagesordnung, beschluss, haushalt, fassung, version]
 placeholders: [monat, jahr, tag, datum, titel, einfügen, eingeben, hier, vorlage, tt, jjjj, tagesordnung, protokoll,
   niederschrift, sitzungsprotokoll, ergebnisprotokoll, einladung, endgültige, genehmigte, genehmigtes, endfassung,

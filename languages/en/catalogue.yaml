@@ -14,7 +14,9 @@ assemblies: [assembly, agm]
 qualifiers: [regular, special, ordinary, extraordinary, annual, monthly, emergency]
 annual: [annual]
 drafts: [draft, unapproved, unadopted, unconfirmed, provisional, preliminary, not-approved]
-revisions: [corrected, correction, amended, revised, updated, final, signed, approved, redacted]
+revisions: [corrected, correction, amended, revised, updated, final, signed, approved]
+redactions: [redacted, anonymised, anonymized]
+negations: [not, not-yet, to-be, un, non]
 documents: [minutes, mins, agenda, notes, budget, version, final, first, second]
 placeholders: [month, year, day, date, time, name, title, insert, enter, here, logo, template, untitled, document, tbd,
   tba, xx, xxx, xxxx, dd, mm, yy, yyyy, agenda, minutes, notes, final, revised, amended, approved, adopted, official,

@@ -10,6 +10,8 @@ qualifiers: [ordinaria, ordinario, extraordinaria, extraordinario, anual, consti
 annual: [anual]
 drafts: [borrador, proyecto, provisional, preliminar]
 revisions: [corregido, corregida, rectificada, revisada, definitiva, firmada, aprobada]
+redactions: [anonimizada, anonimizado]
+negations: ["no"]
 documents: [acta]
 placeholders: [mes, año, día, fecha, nombre, título, insertar, aquí, plantilla, orden, acta, minuta, definitiva,
   definitivo, aprobada, copia, página]

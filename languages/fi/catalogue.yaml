@@ -11,6 +11,8 @@ qualifiers: [varsinainen, ylimääräinen, sääntömääräinen]
 annual: []
 drafts: [luonnos, alustava, tarkastamaton, tarkistamaton]
 revisions: [korjattu, oikaistu, päivitetty, lopullinen, allekirjoitettu, tarkastettu]
+redactions: [anonymisoitu]
+negations: [ei]
 documents: [pöytäkirja, esityslista, muistio, versio]
 placeholders: [kuukausi, vuosi, päivä, päivämäärä, pvm, nimi, otsikko, lisää, pp, kk, vvvv, esityslista, asialista,
   pöytäkirja, kokouspöytäkirja, muistio, lopullinen, tarkastettu, sivu]

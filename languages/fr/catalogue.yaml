@@ -12,6 +12,8 @@ qualifiers: [ordinaire, extraordinaire, annuelle, constitutive]
 annual: [annuelle]
 drafts: [projet, brouillon, provisoire, ébauche, non-approuvé, version-de-travail]
 revisions: [corrigé, rectifié, modifié, définitif, signé, approuvé]
+redactions: [anonymisé]
+negations: [non]
 documents: [pv, cr]
 placeholders: [mois, année, jour, nom, titre, insérer, ici, modèle, jj, aaaa, ordre, procès, verbal, compte, rendu,
   définitif, approuvé, copie]

@@ -11,6 +11,8 @@ qualifiers: [gewone, buitengewone, extra, jaarlijkse, openbare]
 annual: [jaarlijkse]
 drafts: [concept, ontwerp, klad, voorlopig]
 revisions: [gecorrigeerd, gewijzigd, herzien, definitief, definitieve, getekend, ondertekend, vastgesteld]
+redactions: [geanonimiseerd]
+negations: [niet]
 documents: [notulen, verslag, agenda, besluit, besluitenlijst, begroting, versie]
 placeholders: [maand, jaar, dag, datum, naam, titel, invullen, invoegen, sjabloon, notulen, verslag, besluitenlijst,
   definitief, definitieve, vastgesteld, vastgestelde, pagina]

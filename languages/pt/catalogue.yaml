@@ -10,6 +10,8 @@ qualifiers: [ordinária, extraordinária, anual]
 annual: [anual]
 drafts: [rascunho, projeto, preliminar, provisória, minuta, esboço]
 revisions: [corrigida, retificada, revista, definitiva, assinada, aprovada]
+redactions: [anonimizada]
+negations: [não]
 documents: [ata]
 placeholders: [mês, ano, dia, data, nome, título, inserir, aqui, modelo, ordem, pauta, ata, acta, definitiva, aprovada,
   cópia, página]

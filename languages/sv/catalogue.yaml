@@ -12,6 +12,8 @@ annual: [årlig]
 drafts: [utkast, koncept, ojusterat, ojusterad, ej-justerat, preliminär]
 revisions: [rättad, rättat, reviderad, reviderat, korrigerad, korrigerat, slutlig, signerad, signerat, justerad,
   justerat]
+redactions: [anonymiserad, anonymiserat]
+negations: [ej, inte]
 documents: [protokoll, dagordning, beslut, budget, version]
 placeholders: [månad, år, dag, datum, namn, rubrik, ange, infoga, mall, dagordning, föredragningslista, kallelse,
   protokoll, sammanträdesprotokoll, mötesprotokoll, minnesanteckningar, slutlig, justerat, reviderad, kopia, sida]

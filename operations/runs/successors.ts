@@ -92,15 +92,26 @@ async function unorderedAmong(
     const loaded = await orCorruption(readRecord(store, (await documentState(store, id)).record));
     const record = loaded instanceof Error ? undefined : loaded?.record;
     return record?.meeting.date && !isPaperKind(record.documentKind)
-      ? `${record.meeting.date} ${record.meeting.body}`
-      : id;
+      ? { date: record.meeting.date, body: record.meeting.body }
+      : [];
   });
-  const mayBeVersions = new Set(meetings).size < meetings.length;
+  const days = [...Map.groupBy(meetings.flat(), ({ date }) => date).values()].filter(({ length }) => length > 1);
+  const mayBeVersions = days.length > 0 && (await mayHaveOneBody(days));
   if (!mayBeVersions && read.length === outcomes.length) return [];
   const { unorderedVersions } = await import('#catalogue/versions/lists.ts');
   if (!mayBeVersions && !(await catalogue.readAsShown(unorderedVersions))?.length) return [];
   const ids = new Set(outcomes.map(({ id }) => id));
   return (await catalogue.read(false, unorderedVersions)).filter(({ id }) => ids.has(id));
+}
+
+/** True if two meetings of any of these days may be of one body. */
+async function mayHaveOneBody(days: readonly (readonly { readonly body: string | null }[])[]): Promise<boolean> {
+  const { mayBeOneName } = await import('#catalogue/versions/comparison.ts');
+  return days.some((own) =>
+    own.some(({ body }, at) =>
+      own.slice(0, at).some((other) => !body || !other.body || mayBeOneName(body, other.body)),
+    ),
+  );
 }
 
 /** An old copy may come from a backup, or undo a mistake. Only a person can tell which. */

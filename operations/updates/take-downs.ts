@@ -149,10 +149,15 @@ async function restoreShown(
     );
   });
   const chosen = [...Map.groupBy(due, ({ successor }) => successor).values()].flatMap((own) => own.slice(0, 1));
-  if (chosen.length === 0) return [];
-  await changeVersions(store, (stored) =>
-    chosen.reduce((all, { id, successor }) => withOrder(all, [successor, id]), stored),
+  // Of versions that nothing had ordered, the publisher has left one.
+  const absent = new Set([...fresh, ...down].map(({ id }) => id));
+  const unordered = versions.filter(({ isUnordered, successorFile }) => isUnordered && shown.has(successorFile));
+  const settled = [...Map.groupBy(unordered, ({ successor }) => successor)].flatMap(([last, own]) =>
+    own.every(({ file }) => absent.has(file)) ? [[...own.map(({ id }) => id), last]] : [],
   );
+  const orders = [...settled, ...chosen.map(({ id, successor }) => [successor, id])];
+  if (orders.length === 0) return [];
+  await changeVersions(store, (stored) => orders.reduce((all, ids) => withOrder(all, ids), stored));
   await noteEditOfMany(store);
   return chosen.map(({ id, file }) => ({ id, path: shown.get(file)?.path ?? '', counts: true }));
 }

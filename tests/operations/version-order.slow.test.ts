@@ -13,6 +13,11 @@ it.each([
   ['Referat rettet.pdf', 'Referat.pdf'],
   ['Protokoll_korrigierte Fassung.pdf', 'Protokoll.pdf'],
   ['signed/march.pdf', 'unsigned/march.pdf'],
+  ['Minutes.pdf', 'Minutes to be approved.pdf'],
+  ['Minutes.pdf', 'Minutes (not signed).pdf'],
+  ['Referat.pdf', 'Referat ikke underskrevet.pdf'],
+  ['Minutes redacted.pdf', 'Minutes final v2.pdf'],
+  ['Minutes.pdf', 'Minutes un-redacted.pdf'],
 ])('takes the name %s for later than %s', (later, earlier) => {
   expect(revisionOf(later)).toBeGreaterThan(revisionOf(earlier));
 });
@@ -54,6 +59,23 @@ it('keeps two committees apart that share their members and all but one decision
   await office.save('b.pdf', { committee: 'Cemetery Committee', remark: 'RESOLVED to repaint the railings.' });
   await office.import();
   expect(await office.published()).toMatch(/^(?=.*culvert).*railings/s);
+  expect(await office.values('SELECT count(same_day_as) FROM meetings')).toEqual([1]);
+});
+
+it('joins a draft under the heading of another committee with minutes that only leave out a name', async () => {
+  await using office = await openOffice();
+  await office.save('a.pdf', { kind: 'Draft minutes', committee: 'Planning Committee' });
+  await office.import();
+  await office.save('b.pdf', { committee: 'Finance Committee', ...anonymous });
+  await office.import();
+  expect(await office.published()).toMatch(/^(?!.*Quill).*Somebody/s);
+});
+
+it('reports two without an order that spell their body differently', async () => {
+  await using office = await openOffice();
+  await office.save('a.pdf', { committee: 'Highway Committee' });
+  await office.save('b.pdf', { committee: 'Highways Committee', ...anonymous });
+  expect((await office.import()).unordered).toHaveLength(1);
 });
 
 it.each(['correction', 'metadata'])('joins minutes by the date that they print, despite a %s', async (how) => {

@@ -36,7 +36,7 @@ export const keyWords = (text: string): string[] => plain(text).match(/\p{L}+|\d
 /** "RoofSurvey" is two words. */
 const spaced = (text: string): string => text.slice(0, maxLength).replaceAll(/(?<=\p{Ll})(?=\p{Lu})/gu, ' ');
 
-const anyOf = (list: 'drafts' | 'revisions' | 'documents' | 'attachments' | 'agendaItems'): string =>
+const anyOf = (list: Parameters<typeof wordList>[0]): string =>
   [...new Set(wordList(list).map(plain))]
     .sort((one, other) => other.length - one.length)
     .map((word) => word.replaceAll('-', '[ _-]?'))
@@ -151,11 +151,19 @@ export function isNamedDraft(path: string): boolean {
   return spellings.some((spelling) => draftWord.test(plain(spelling)));
 }
 
-const revisionWord = new RegExp(String.raw`(?<!\p{L})(?:${anyOf('revisions')})(?:e[mnrst]?|[ast]s?)?(?!\p{L})`, 'u');
+const editionWord = (words: string): RegExp =>
+  new RegExp(String.raw`(?<!\p{L})(?:${words})(?:e[mnrst]?|[ast]s?)?(?!\p{L})`, 'u');
+/** The first that a name has gives its rank. */
+const editions: readonly (readonly [RegExp, number])[] = [
+  [editionWord(`(?:${anyOf('negations')})[ _-]{1,3}(?:${anyOf('redactions')})`), -1],
+  [editionWord(anyOf('redactions')), 2],
+  [editionWord(`(?:${anyOf('negations')})[ _-]{1,3}(?:${anyOf('revisions')})`), -1],
+  [editionWord(anyOf('revisions')), 1],
+];
 const revisionNumber = /(?<!\p{L})(?:v|ver|rev|versi\p{L}{1,2})[ ._-]?(\d\d?)(?!\d|[._-]\d\d)/u;
 
-/** Higher for a file that is named as a later edition: "Minutes v2", and above that "Minutes (corrected)". */
+/** Higher for a file that is named as a later edition: "v2", above that "corrected", and then "redacted". */
 export function revisionOf(path: string): number {
   const name = plain(spaced(path.split('/').slice(-2).join('/')));
-  return 100 * Number(revisionWord.test(name)) + Number(revisionNumber.exec(name)?.[1] ?? 0);
+  return 100 * (editions.find(([word]) => word.test(name))?.[1] ?? 0) + Number(revisionNumber.exec(name)?.[1] ?? 0);
 }

@@ -18,6 +18,10 @@ export const catalogueWords = z.strictObject({
   drafts: words,
   /** Words that mark it as that of a corrected or final edition. */
   revisions: words.default([]),
+  /** Words that mark it as that of an edition without personal details. */
+  redactions: words.default([]),
+  /** Words before either that say it is not so, or not yet. A hyphen stands for a space. */
+  negations: words.default([]),
   /** Nouns for documents that form a compound with a word for a draft: "referatudkast". */
   documents: words,
   /** Words of unfilled fields and of the titles of documents. A name of only such words names nobody. */

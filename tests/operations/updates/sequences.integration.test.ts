@@ -57,6 +57,8 @@ it.each(seeds)(
     });
     /** What the council has at each of its addresses. */
     const served = new Map<string, Version>();
+    /** All that each address has had, in the order in which it first came. */
+    const given = new Map<string, Set<Version>>();
     const done: string[] = [];
     let [isRestricted, serial] = [false, 0];
     const delivered = () => all.filter(({ versions }) => versions.length > 0);
@@ -69,7 +71,8 @@ it.each(seeds)(
       const before = served.get(name);
       const [from, to] = [before, version].map((each) => all.find(({ versions }) => each && versions.includes(each)));
       const isNext = !!from && !!to && all.indexOf(to) > all.indexOf(from) && !to.wording.committee;
-      before?.left.set(name, isNext);
+      const order = [...given.getOrInsert(name, new Set()).add(version)];
+      before?.left.set(name, isNext && order.indexOf(version) > order.indexOf(before));
       version.left.delete(name);
       served.set(name, version);
       council.fail(`2024/${name}.pdf`, null);

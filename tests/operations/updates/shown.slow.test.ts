@@ -71,6 +71,34 @@ it('withdraws a wrong upload, but not the meeting whose address the next one get
   expect(shows('Quennell', 'Moors', 'Quill', 'Marsh', 'Birch')).toEqual(['Quill', 'Marsh', 'Birch']);
 });
 
+it('withdraws earlier minutes of the same body when the right file is put back over them', async () => {
+  const { put, shows, update } = await published({ latest: january, c: february });
+  for (const wording of [december, january]) {
+    await put('latest', wording);
+    await update();
+  }
+  expect(shows('Quill', 'Marsh')).toEqual(['Marsh']);
+});
+
+it('withdraws a paper that minutes of a later day have overwritten', async () => {
+  const { must, put, shows, update } = await published({ latest: december, c: february });
+  await must('metadata', '--id', (await pdfOf(december)).id, '--set', 'documentKind=other');
+  await put('latest', january);
+  expect([(await update()).problems, shows('Quill', 'Marsh')]).toEqual([['new taken_down'], ['Marsh']]);
+});
+
+it.each(['a', 'b'])('publishes the other of two versions without an order when %s is taken down', async (name) => {
+  const { council, put, shows, update } = await published({ c: january, d: february });
+  await put('a', december);
+  await put('b', { ...december, resident: 'Somebody' });
+  expect([(await update()).code, shows('rafters')]).toEqual([8, []]);
+  council.unlink(`2025/${name}.pdf`);
+  council.fail(`2025/${name}.pdf`, 404);
+  await update();
+  expect(shows('Quill', 'Somebody')).toEqual([name === 'a' ? 'Somebody' : 'Quill']);
+  expect((await update()).code).toBe(0);
+});
+
 it.each([false, true])('lets the version count that is put back (sources keep: %s)', async (keeps) => {
   const { council, must, put, shows, update } = await published({ a: december });
   if (keeps) await must('sources', 'keep', council.url);
