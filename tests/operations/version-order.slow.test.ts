@@ -3,7 +3,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { revisionOf } from '#catalogue/links/papers/names.ts';
-import { openOffice, order, run, versions } from './revisions.ts';
+import { makePdf } from '../apps/command.ts';
+import { openOffice, order, put, run, versions } from './revisions.ts';
 
 const anonymous = { resident: 'Somebody' };
 
@@ -60,6 +61,24 @@ it('keeps two committees apart that share their members and all but one decision
   await office.import();
   expect(await office.published()).toMatch(/^(?=.*culvert).*railings/s);
   expect(await office.values('SELECT count(same_day_as) FROM meetings')).toEqual([1]);
+});
+
+it('keeps two committees apart whose only difference is a motion', async () => {
+  await using office = await openOffice();
+  for (const [body, aim] of Object.entries({ Highway: 'replace the culvert', Cemetery: 'repaint the railings' })) {
+    const motion = (what: string) => `Motion by Councilman Crane, seconded by Councilman Tarbell, to ${what}.`;
+    const lines = [
+      ...['Town of Hollis Gap', `${body} Committee Meeting Minutes`, 'March 4, 2024'],
+      'Present: Supervisor Ann Ledyard, Councilman Roy Tarbell, Councilman Ed Crane',
+      ...['1. Call to order', 'Supervisor Ledyard called the meeting to order in the Town Barn.'],
+      ...['2. Approval of minutes', motion('approve the minutes'), 'Motion carried 3-0.'],
+      ...['3. Public comment', 'Nobody wished to speak, and no letters had been received by the clerk.'],
+      ...['4. New business', motion(aim), 'Motion carried 3-0.'],
+    ];
+    put(office, `${body}.pdf`, await makePdf([{ lines }]));
+    await office.import();
+  }
+  expect(await office.values('SELECT sum(preferred) FROM meetings')).toEqual([2]);
 });
 
 it('joins a draft under the heading of another committee with minutes that only leave out a name', async () => {
