@@ -88,7 +88,7 @@ it('withdraws a paper that minutes of a later day have overwritten', async () =>
 });
 
 it.each(['a', 'b'])('publishes the other of two versions without an order when %s is taken down', async (name) => {
-  const { council, put, shows, update } = await published({ c: january, d: february });
+  const { council, put, shows, update } = await published({ c: january, d: february }, 'none');
   await put('a', december);
   await put('b', { ...december, resident: 'Somebody' });
   expect([(await update()).code, shows('rafters')]).toEqual([8, []]);
