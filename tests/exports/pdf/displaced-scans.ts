@@ -66,7 +66,9 @@ export function displacedScan(kind: keyof typeof displacements, seed: number): U
   const { right = 0, down = 0, width = 1, onlyName = false, skew = 0 }: Displacement = displacements[kind](chance);
   const size = chance.int(11, 14);
   const pitch = size * between(chance, 1.2, 1.9);
-  const lines = linesOf(chance, 1 + (seed % 28));
+  // Scans of one day would be versions of one meeting, which hide the words that any of them has lost.
+  const kinds = Object.keys(displacements);
+  const lines = linesOf(chance, 1 + ((seed * kinds.length + kinds.indexOf(kind)) % 28));
   const canvas = createCanvas(595 * scale, 842 * scale);
   const context = canvas.getContext('2d');
   context.fillStyle = chance.pick(['#ffffff', '#dcdcdc']);
