@@ -79,6 +79,8 @@ it('warns of garbled text on every run of publish, without failing', async () =>
     meeting('blurred', { more: { extraction, issues: [{ ...issue, message: '', evidence: [] }] } }),
   );
   const args = ['publish', '--store', store.place, '--out', emptyFolder(), '--no-pdf'];
+  // By its wording, the page would be unchecked and not published.
+  expect((await minutebook(['publication', '--all', '--already-public', '--store', store.place])).code).toBe(0);
   expect(JSON.parse((await minutebook([...args, '--json'])).stdout).garbled).toMatchObject([{ pages: [1] }]);
   const { code, stderr } = await minutebook([...args, '--quiet']);
   expect([code, stderr]).toEqual([0, expect.stringMatching(/garbled text.*blurred.*: page 1/s)]);
