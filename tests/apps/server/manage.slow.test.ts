@@ -93,6 +93,8 @@ it('merges people for a review key, and undoes only the edit that the user saw',
 });
 
 it('merges bodies under a new name, also in the public view', async () => {
+  // Two versions came together, and neither is public until a person has put them in order.
+  await json('/v1/versions', { method: 'POST', body: { action: 'order', ids: [ids[0], ids[3]] } });
   const bodies = async () => (await json('/v1/overview', {}, ['public'])).bodies;
   await expect.poll(bodies, patiently).toHaveLength(2);
   await edit('body', {
