@@ -25,6 +25,12 @@ describe('under serve', () => {
     );
     const headers = { authorization: `Bearer ${site.key('read')}` };
     await (await fetch(`${site.url}/v1/batches/${batch}/events`, { headers })).text();
+    // Versions that came together are not public until a person has put them in order.
+    for (const { id } of (await json('read', '/v1/documents')).documents) {
+      const ids = (await json('read', `/v1/versions?id=${id}`)).versions.map((each: { id: string }) => each.id);
+      if (ids.length > 1 && ids.at(-1) === id)
+        await site.ask('/v1/versions', { key: site.key('review'), method: 'POST', body: { action: 'order', ids } });
+    }
   });
 
   it('gives a public key no closed text on any list route, and no original', async () => {
