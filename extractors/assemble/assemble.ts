@@ -129,7 +129,12 @@ function contradictionsOf(annotations: readonly Annotation[], origins: Draft['or
     dropped.contradiction !== undefined &&
     !standing.some(({ annotation }) => annotation.role === dropped.rejects && overlap(annotation, dropped) > 0);
   return [
-    ...standing.filter(({ annotation }) => annotation.contradiction && !annotation.amends),
+    ...standing.flatMap(({ id, annotation }) => {
+      let read = annotation;
+      // A correction of the role leaves an unknown status in doubt.
+      while (annotation.role === 'attendee' && annotation.status === 'unknown' && read.amends) read = read.amends;
+      return read.contradiction && !read.amends ? { id, annotation: read } : [];
+    }),
     ...annotations.filter(isOpen).map((annotation) => ({ annotation })),
   ];
 }

@@ -4,11 +4,14 @@ import type { MinutesFacts } from '#extractors/assemble/facts.ts';
 import { issueOf } from '#extractors/assemble/issues.ts';
 import { evidenceOf } from '#extractors/layout/evidence.ts';
 import type { Issue } from '#schemas/codes.ts';
+import { isConfirmed } from '#schemas/confirmation.ts';
 
 /** Leaves out what `reported` already says of the same fact. */
 export function contradictionIssues(facts: MinutesFacts, reported: readonly Issue[]): Issue[] {
   return facts.contradictions.flatMap(({ id, annotation }) => {
     if (!annotation.contradiction) return [];
+    const person = facts.attendance.find((each) => each.id === id);
+    if (person && isConfirmed(person, ['status'])) return [];
     const { code, message } = annotation.contradiction;
     const role = annotation.role === 'not-fact' ? annotation.rejects : annotation.role;
     const path = pathOf(id, facts) ?? (role === 'attendee' ? '/attendance' : '/items');
