@@ -6,7 +6,7 @@ import { isPaperKind } from '#schemas/papers.ts';
 import type { OutputNotes } from '../output/destination.ts';
 import type { OutputFile } from '../output/sync.ts';
 import { keyOf, siteVersion } from '../site/version.ts';
-import { type DocumentFacts, type Fields, factReader } from './facts.ts';
+import { type DocumentFacts, type Fields, factDigests, factReader } from './facts.ts';
 import { datasetSchemas, datasetVersion } from './schema.ts';
 
 export interface EntrySource {
@@ -47,10 +47,15 @@ export function entryFiles({ db, earlier, versionsOf, viewOf, readText }: EntryS
   });
   giveIds(entries, earlier);
   const idOf = new Map(entries.flatMap(({ id, rows }) => rows.map((row) => [row.id, id])));
-  const factsOf = factReader(db);
+  const [factsOf, digests] = [factReader(db), factDigests(db)];
   const links = db.prepare('SELECT meeting, item, attachment FROM paper_links WHERE paper = ? ORDER BY id');
+  const meetingsOf = ({ type, rows }: Entry): Fields[] =>
+    (type === 'paper' ? links.all(rows[0]?.id ?? '') : [])
+      .map((link) => ({ ...link, meeting: idOf.get(String(link.meeting)) }))
+      .filter(({ meeting }) => meeting);
 
-  function contentOf({ type, id, rows }: Entry, texts: readonly (string | null)[] = []): Fields {
+  function contentOf(entry: Entry, texts: readonly (string | null)[]): Fields {
+    const { type, id, rows } = entry;
     const all = rows.map((row, at) => factsOf(row.id, texts[at]));
     const common = {
       schemaVersion: datasetVersion,
@@ -59,9 +64,7 @@ export function entryFiles({ db, earlier, versionsOf, viewOf, readText }: EntryS
       documents: all.map(({ source }) => source),
     };
     if (type === 'meeting') return { ...common, ...joined(all) };
-    const meetings = links.all(rows[0]?.id ?? '').map((link) => ({ ...link, meeting: idOf.get(String(link.meeting)) }));
-    const text = texts[0] ?? null;
-    return { ...common, meetings: meetings.filter(({ meeting }) => meeting), items: all[0]?.lists.items, text };
+    return { ...common, meetings: meetingsOf(entry), items: all[0]?.lists.items, text: texts[0] ?? null };
   }
 
   return entries.map((entry) => {
@@ -71,8 +74,8 @@ export function entryFiles({ db, earlier, versionsOf, viewOf, readText }: EntryS
       key: keyOf(
         siteVersion,
         entry.rows,
-        entry.rows.map(({ id }) => viewOf(id)),
-        contentOf(entry),
+        entry.rows.map(({ id }) => [viewOf(id), digests.get(id)]),
+        meetingsOf(entry),
       ),
       documents: entry.versions,
       async content() {

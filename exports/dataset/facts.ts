@@ -1,4 +1,5 @@
 // Reads the rows of one document from a catalogue, as the nested values of a dataset's file.
+import { hash } from 'node:crypto';
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { memoised } from '#catalogue/memoised.ts';
 import type { Column } from '#catalogue/tables/column.ts';
@@ -20,23 +21,23 @@ interface Place {
   readonly end: SQLOutputValue | undefined;
 }
 
-const headingSql = `SELECT m.*, coalesce(b.organization,
+const headingsSql = `SELECT m.*, coalesce(b.organization,
     (SELECT min(organization) FROM bodies WHERE scope = m.scope AND b.id IS NULL)) AS organization_name
-  FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id WHERE m.id = ?`;
+  FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id`;
+const headingSql = `${headingsSql} WHERE m.id = ?`;
 const bodiesSql =
   'SELECT b.id, b.name FROM meeting_bodies JOIN bodies b ON b.id = body_id WHERE meeting = ? ORDER BY position';
-const linkSql: Readonly<Record<string, string>> = {
-  people: 'SELECT id, name FROM people WHERE id = ?',
-  cases: 'SELECT id, number, title FROM cases WHERE id = ?',
-};
+/** By table, the columns that stand in the place of a link to it. */
+const linkColumns: Readonly<Record<string, string>> = { people: 'id, name', cases: 'id, number, title' };
+const evidenceColumns = ['page', 'box', 'text_start', 'text_end', 'places'];
 
 /** `text` is the document's whole text, if its audience may see all of it. */
 export function factReader(db: DatabaseSync): (id: string, text?: string | null) => DocumentFacts {
   const prepared = memoised((sql) => db.prepare(sql));
   const jsonOf = ({ type, refers }: Column, value: SQLOutputValue = null): unknown => {
-    const sql = linkSql[refers ?? ''];
+    const linked = linkColumns[refers ?? ''];
     if (value === null) return null;
-    if (sql) return prepared(sql).get(value) ?? null;
+    if (linked) return prepared(`SELECT ${linked} FROM ${refers} WHERE id = ?`).get(value) ?? null;
     return type === 'flag' ? value === 1 : type === 'json' ? JSON.parse(String(value)) : value;
   };
   const fieldsOf = ({ table, columns }: Part, row: Row = {}): Fields =>
@@ -77,6 +78,36 @@ export function factReader(db: DatabaseSync): (id: string, text?: string | null)
 }
 
 const fieldNames = memoised(fieldOf);
+
+const withNested = (part: Part): Part[] => [part, ...Object.values(part.parts ?? {}).flatMap(withNested)];
+
+/** Selects each row of a part as JSON, with all that `factReader` takes from it. */
+function rowsSql({ table, columns, owner = '', wording = '' }: Part): string {
+  const names = [...columns, owner, wording, ...evidenceColumns].filter((name) => name in table.columns);
+  const values = names.map((name) => {
+    const { refers } = table.columns[name] as Column;
+    const linked = linkColumns[refers ?? ''];
+    return linked ? `(SELECT json_array(${linked}) FROM ${refers} WHERE id = t."${name}")` : `t."${name}"`;
+  });
+  const order = 'position' in table.columns ? 'position, id' : 'id';
+  return `SELECT substr(id, 1, 64) AS id, group_concat(json_array(${values}) ORDER BY ${order}) AS json
+    FROM ${table.name} t GROUP BY 1`;
+}
+
+/** By the id of each document, a digest that changes with its facts. It takes one query for each table, not for each document. */
+export function factDigests(db: DatabaseSync): ReadonlyMap<string, string> {
+  const queries = [
+    ...[heading, source, ...new Set(Object.values(lists).flatMap(withNested))].map(rowsSql),
+    `SELECT id, json_array(organization_name) AS json FROM (${headingsSql})`,
+    `SELECT meeting AS id, group_concat(json_array(b.id, b.name) ORDER BY position) AS json
+      FROM meeting_bodies JOIN bodies b ON b.id = body_id GROUP BY 1`,
+  ];
+  const digests = new Map<string, string>();
+  for (const [at, sql] of queries.entries())
+    for (const { id, json } of db.prepare(sql).iterate())
+      digests.set(String(id), hash('sha256', `${digests.get(String(id))} ${at} ${json}`));
+  return digests;
+}
 
 function evidenceOf(row: Row, wording: SQLOutputValue, text: string | null): Fields[] {
   const first = { page: row.page, box: JSON.parse(String(row.box)), start: row.text_start, end: row.text_end };

@@ -8,7 +8,7 @@ import { requireSnapshot } from '#catalogue/live/snapshot.ts';
 import { parseStored } from '#pipeline/store/objects/json.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { isReadOnly, orCorruption } from '#pipeline/system/system-errors.ts';
-import { factReader } from '../dataset/facts.ts';
+import { factDigests } from '../dataset/facts.ts';
 import type { Placements } from '../search/placements.ts';
 
 const stored = z.record(z.string(), z.record(z.string(), z.string()));
@@ -40,8 +40,8 @@ export async function digestsOf(
   }
   if (tables)
     await requireSnapshot(tables.file, tables.isPublic, (db) => {
-      const factsOf = factReader(db);
-      for (const [id, own] of Object.entries(digests)) own.rows = digestOf(factsOf(id));
+      const facts = factDigests(db);
+      for (const [id, own] of Object.entries(digests)) own.rows = digestOf(facts.get(id) ?? null);
     });
   return digests;
 }
