@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type PushOrder, type PushSummary, pushChanges } from './push.ts';
+import { EngineAway } from './retry.ts';
 
 export interface FollowOptions {
   readonly intervalMilliseconds: number;
@@ -12,22 +13,34 @@ export interface FollowOptions {
   onRetry(message: string): void;
 }
 
+/** Milliseconds without the lock of the output. Another run asks for it at least every two seconds. */
+const enginePause = 5_000;
+
 /**
- * Waits through an outage of the store, and while an archive mask is being added. Rejects when the order's signal is
- * aborted, or on a permanent error.
+ * Waits through an outage of the engine, and after the first push also through one of the store, and while an archive
+ * mask is being added. Rejects when the order's signal is aborted, or on a permanent error.
  */
 export async function followChanges(order: PushOrder, options: FollowOptions): Promise<never> {
   const { push = pushChanges } = options;
-  options.onPush(await push(order));
+  let [hasBegun, isFirst] = [false, true];
+  async function beforeWrite(): Promise<void> {
+    if (!hasBegun) await order.beforeWrite?.();
+    hasBegun = true;
+  }
   for (;;) {
-    await sleep(options.intervalMilliseconds, undefined, { signal: order.signal });
+    let pause = options.intervalMilliseconds;
     try {
-      const summary = await push({ ...order, reset: false, beforeWrite: undefined });
-      if (summary.documents > 0) options.onPush(summary);
+      const summary = await push({ ...order, reset: !!order.reset && !hasBegun, beforeWrite });
+      if (isFirst || summary.documents > 0) options.onPush(summary);
+      isFirst = false;
     } catch (error) {
-      if (!(error instanceof MinutebookError) || (error.row.retry !== 'backoff' && error.code !== 'conflict'))
-        throw error;
-      options.onRetry(error.message);
+      const isPassing =
+        error instanceof MinutebookError && (error.row.retry === 'backoff' || error.code === 'conflict');
+      // Each failed request to the engine has been reported.
+      if (error instanceof EngineAway) pause = enginePause;
+      else if (isPassing && !isFirst) options.onRetry(error.message);
+      else throw error;
     }
+    await sleep(pause, undefined, { signal: order.signal });
   }
 }

@@ -15,6 +15,8 @@ export const pushLimits = {
   requestTimeout: 120_000,
   /** Waits of 0.5 to 8 s, each up to doubled at random: 15 to 30 s in all, enough for a restart. */
   retry: { retries: 5, minTimeout: 500, maxTimeout: 30_000, randomize: true },
+  /** With `--follow`, which then releases its lock for a while, and starts again. */
+  followRetries: 2,
   /** Milliseconds between checks of a Meilisearch task. The wait doubles, so a small task is confirmed quickly. */
   taskPoll: { first: 25, max: 500 },
   /** Meilisearch indexes among which the state of a swapped index is looked for: more than a server has. */

@@ -26,6 +26,9 @@ export class RequestTooLarge extends MinutebookError {}
 /** A request that can be made smaller took too long for the client, the engine or a proxy. */
 export class RequestTooSlow extends MinutebookError {}
 
+/** The engine did not respond, or said that it cannot do so now. */
+export class EngineAway extends MinutebookError {}
+
 const hasTimedOut = ({ status, isTimeout }: RequestFailure): boolean => isTimeout || status === 408 || status === 504;
 
 export function isTransientStatus(status: number | null): boolean {
@@ -51,6 +54,7 @@ export function withBackoff(policy: Options, onRetry: (message: string) => void)
       // No `cause`: the clients' errors hold the request with its credentials.
       const failure = explain(error);
       if (canShrink && hasTimedOut(failure)) throw new RequestTooSlow('index_unavailable', failure.message);
+      if (isTransientStatus(failure.status)) throw new EngineAway('index_unavailable', failure.message);
       throw new (failure.status === 413 ? RequestTooLarge : MinutebookError)('index_unavailable', failure.message);
     }
   };

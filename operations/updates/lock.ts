@@ -34,7 +34,7 @@ const busy = (): Error =>
 export const lockUpdates = (store: Store): Promise<AsyncDisposable> =>
   take(store, { name: 'update-lock', prefix: 'updates/lease/', renewal: 60_000, lifetime: 900_000 });
 
-/** Milliseconds. A `push --follow` keeps its lock for as long as its engine is down. */
+/** Milliseconds. */
 const maxWait = 120_000;
 
 /** Waits a while if another run writes this output. Its lease is short, so that a killed server delays no mask for long. */
