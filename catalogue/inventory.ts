@@ -74,6 +74,15 @@ const fingerprintsIn = (db: DatabaseSync): Map<string, string> =>
       .map((row) => [String(row.document), String(row.fingerprint)]),
   );
 
+/** By id, the documents of the full catalogue. */
+export type Listing = Readonly<Record<string, Pick<CheckedDocument, 'version' | 'fingerprint'>>>;
+
+export function listingIn(db: DatabaseSync): Listing {
+  const sql = 'SELECT id, version, fingerprint FROM documents JOIN document_inputs ON document = id ORDER BY id';
+  const rows = db.prepare(sql).all();
+  return Object.fromEntries(rows.map(({ id, ...row }) => [id, row]));
+}
+
 /** The documents in which a public catalogue differs from the privacy check. It takes no request to the store. */
 export function differingFromCheck(db: DatabaseSync, checked: Checked): string[] {
   const known = fingerprintsIn(db);
@@ -92,7 +101,7 @@ async function answersOf(store: Store, files: Iterable<string>): Promise<Map<str
   return new Map(await Array.fromAsync(files, async (file) => [file, await readAnswer(store, file)] as const));
 }
 
-async function* documentsInFiles(store: Store, ids: readonly string[]): AsyncIterable<DocumentState> {
+export async function* documentsInFiles(store: Store, ids: readonly string[]): AsyncIterable<DocumentState> {
   // Iterating a Set also visits the ids that are added meanwhile.
   const related = new Set(ids);
   for (const id of related) {

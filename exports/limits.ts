@@ -27,4 +27,6 @@ export const exportLimits = {
   shardDigits: 2,
   /** Of all sheets together, because a workbook is built in memory. */
   workbookRows: 250_000,
+  /** Above this many documents, listing the store is cheaper than looking each one up. */
+  maxLookups: 200,
 } as const;

@@ -16,6 +16,8 @@ export interface ExportSummary extends LeftOutCounts {
   readonly items: number;
   /** Only for a dataset. The last three count its files. */
   readonly dataset?: Readonly<Record<'meetings' | 'papers' | 'written' | 'unchanged' | 'deleted', number>>;
+  /** Only for a dataset: the ids of its documents with words that may be a masked name. Omitted if there are none. */
+  readonly undecided?: readonly string[] | undefined;
   /** Only in an export of passages. */
   readonly passages?: number;
   /** Documents of which something was taken out of the feed. */

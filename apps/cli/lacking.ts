@@ -1,18 +1,20 @@
 // Tells what a public output lacks or waits for.
 import pc from 'picocolors';
 import type { OnReadAgain } from '#catalogue/protection/read-again.ts';
+import type { Unordered } from '#operations/tasks/output/unordered.ts';
 import { lackingText } from '#pipeline/public/unanswered.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
 import { type Counting, startCounting } from './progress/counting.ts';
 import type { Settings } from './settings.ts';
 import { counted, notice } from './terminal.ts';
+import { unorderedText } from './views/news-view.ts';
 
 /** Also speaks with --quiet. */
-export function failIfLacking(lacking: Parameters<typeof lackingText>[0], { json }: Settings): void {
-  const message = lackingText(lacking);
-  if (message === '') return;
-  notice(json ? JSON.stringify({ kind: 'warning', message }) : `${pc.yellow('warning')} ${message}`);
-  process.exitCode ||= errorTable.partial.exitCode;
+export function failIfLacking(lacking: Parameters<typeof lackingText>[0] & Unordered, { json }: Settings): void {
+  for (const message of [lackingText(lacking), ...(lacking.unordered ?? []).map(unorderedText)].filter(Boolean)) {
+    notice(json ? JSON.stringify({ kind: 'warning', message }) : `${pc.yellow('warning')} ${message}`);
+    process.exitCode ||= errorTable.partial.exitCode;
+  }
 }
 
 export function rereadingProgress({ quiet, json }: Settings): OnReadAgain {

@@ -1,5 +1,6 @@
 // The library's public types for the tasks on a whole store. Their options are those of the commands of the same names.
 
+import type { PublishReport } from '#exports/site/options.ts';
 import type { ExportSummary } from '#exports/summary.ts';
 import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
 import type { ErrorCode } from '#schemas/failure.ts';
@@ -43,7 +44,7 @@ export interface ExportOptions {
   readonly remember?: boolean;
 }
 
-export interface ExportReport extends ExportSummary {
+export interface ExportReport extends ExportSummary, Pick<PublishReport, 'unordered'> {
   readonly warnings: readonly Warning[];
 }
 
@@ -67,7 +68,7 @@ export interface PushOptions {
   readonly reset?: boolean;
 }
 
-export interface PushReport extends LeftOutCounts {
+export interface PushReport extends LeftOutCounts, Pick<PublishReport, 'unordered'> {
   readonly index: string;
   readonly public: boolean;
   /** Documents that an index of items lacks, because they have none. `passages` covers them. */

@@ -1,5 +1,6 @@
 // The change feed: lists the changes after a cursor, so that an external index can follow the store.
 
+import type { Listing } from '#catalogue/inventory.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { storedFailure } from '#pipeline/store/records/repository.ts';
@@ -34,9 +35,9 @@ export interface ChangeFeed {
   eachEntered(cursor: string): AsyncIterable<Change>;
   /**
    * The cursor behind all that the store holds now. Public output passes `publicStore` here or to `since`, so that a
-   * document also counts as changed when it is held or released.
+   * document also counts as changed when it is held or released. Other output may pass `listing`, which spares listing the store.
    */
-  head(publicStore?: ProtectedStore): Promise<string>;
+  head(publicStore?: ProtectedStore, listing?: Listing): Promise<string>;
 }
 
 /**
@@ -85,8 +86,8 @@ export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
         if (change) yield change;
       }
     },
-    async head(publicStore) {
-      await update({ publicStore, trustsCheck: true });
+    async head(publicStore, listing) {
+      await update({ publicStore, trustsCheck: true, listing });
       const name = await feedName(store).catch(tolerateReadOnly);
       return name === undefined ? '0' : cursorOf(name, known.last);
     },

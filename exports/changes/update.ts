@@ -2,7 +2,7 @@
 // or whose file has another answer to whether the public may see it. On request, it also enters the failures.
 
 import path from 'node:path';
-import { isSettled } from '#catalogue/inventory.ts';
+import { isSettled, type Listing } from '#catalogue/inventory.ts';
 import { isCleared } from '#pipeline/public/clearance.ts';
 import { needsReextraction } from '#pipeline/public/earlier/outdated.ts';
 import { historyFault } from '#pipeline/public/history.ts';
@@ -42,6 +42,8 @@ export interface Reader {
   readonly failures?: boolean;
   /** Looks only at the documents in which the journal differs from the privacy check, instead of listing the store. */
   readonly trustsCheck?: boolean;
+  /** Likewise, for a reader without that check. */
+  readonly listing?: Listing | undefined;
 }
 
 /**
@@ -89,9 +91,10 @@ function note(known: Known, entries: readonly JournalEntry[]): void {
 }
 
 async function* changesIn(store: Store, known: Known, reader: Reader): AsyncIterable<JournalEntry> {
-  const { publicStore, failures } = reader;
-  const ids = publicStore && reader.trustsCheck ? differing(known, publicStore) : undefined;
-  const only = ids && ids.length <= maxLookups ? ids : undefined;
+  const { publicStore, failures, listing } = reader;
+  const ids =
+    publicStore && reader.trustsCheck ? differing(known, publicStore) : listing && otherVersions(known, listing);
+  const only = ids && ids.length <= exportLimits.maxLookups ? ids : undefined;
   const gone = new Set(known.documents.keys().filter((id) => only?.includes(id) ?? true));
   const failed = new Map<string, string>();
   for await (const state of only ? statesOf(store, only) : listDocuments(store)) {
@@ -118,9 +121,6 @@ async function* changesIn(store: Store, known: Known, reader: Reader): AsyncIter
   }
 }
 
-/** Above this many documents, listing the store is cheaper than looking each one up. */
-const maxLookups = 200;
-
 function differing({ documents }: Known, { checked }: ProtectedStore): string[] {
   return [...new Set([...documents.keys(), ...Object.keys(checked)])].sort().filter((id) => {
     const [before, now] = [documents.get(id), checked[id]];
@@ -133,6 +133,11 @@ function differing({ documents }: Known, { checked }: ProtectedStore): string[] 
     return !isSame || !isSettled(now.fingerprint);
   });
 }
+
+const otherVersions = ({ documents }: Known, listing: Listing): string[] =>
+  [...new Set([...documents.keys(), ...Object.keys(listing)])]
+    .filter((id) => (documents.get(id)?.version ?? null) !== (listing[id]?.version ?? null))
+    .sort();
 
 async function* statesOf(store: Store, ids: readonly string[]): AsyncIterable<DocumentState> {
   for (const id of ids) yield await documentState(store, id);

@@ -15,8 +15,9 @@ import type { Store } from '#pipeline/store/objects/store.ts';
 import { readText, readVersion } from '#pipeline/store/records/repository.ts';
 import { orCorruption, outputFault } from '#pipeline/system/system-errors.ts';
 import type { ExportOrder, ExportSummary } from '../export.ts';
-import type { Destination } from '../output/destination.ts';
+import type { Destination, OutputNotes } from '../output/destination.ts';
 import { type OutputFile, type Progress, type SyncOrder, synchronise } from '../output/sync.ts';
+import type { PushOrder } from '../push/push.ts';
 import { exportCatalogue } from '../selection/catalogue.ts';
 import { matchesInCatalogue } from '../selection/filter.ts';
 import { HiddenMeanwhile } from '../site/documents/later-edits.ts';
@@ -31,7 +32,8 @@ import { rowCount, tableFiles } from './tables.ts';
 
 export interface DatasetOrder
   extends Omit<ExportOrder, 'format' | 'settings' | 'onDocument'>,
-    Pick<SyncOrder, 'beforeWrite' | 'trustsNotes'> {}
+    Pick<SyncOrder, 'beforeWrite' | 'trustsNotes'>,
+    Pick<PushOrder, 'listFromLogs'> {}
 
 const ownPath = /^(?:datapackage\.json|(?:schemas|meetings|papers|tables)\/\w[\w.-]{0,80})$/;
 
@@ -58,7 +60,8 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
   const destination = await openDestination(store, order.out);
   await destination.requireAudience(audience);
   const publicStore = onlyPublic ? await order.protect() : undefined;
-  const file = await exportCatalogue({ ...order, publicStore, onlyCleared }).update();
+  const isFollowed = !onlyPublic && (await order.listFromLogs?.()) !== undefined;
+  const file = await exportCatalogue({ ...order, publicStore, onlyCleared, isFollowed }).update();
   const { matching, history } = await requireSnapshot(file, onlyPublic, (db) => ({
     matching: matchesInCatalogue(db, filter),
     history: publicStore?.checked ?? historyIn(db),
@@ -73,12 +76,17 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
   removeSourceNames(db, masked);
 
   const earlier = await destination.readNotes();
+  const undecided = new Set(onlyPublic ? earlier?.undecided : []).intersection(new Set(ids));
   const entries = entryFiles({
     db,
     earlier,
     versionsOf: (own) => oldestFirst(own, history),
     viewOf: (id) => [onlyPublic, publicStore?.checked[id]?.answer],
-    readText: (id, version) => textOf(store, publicStore, id, version),
+    async readText(id, version) {
+      const { text, isUndecided } = await textOf(store, publicStore, id, version);
+      undecided[isUndecided ? 'add' : 'delete'](id);
+      return text;
+    },
   });
   const papers = entries.filter(({ name }) => name.startsWith('papers/')).length;
   const rows = Object.fromEntries(exportedTables.map((table) => [table.name, rowCount(db, table)]));
@@ -88,6 +96,7 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
     changes = await announce(destination, earlier, progress);
     return dataPackage({ view: onlyCleared ? 'cleared' : onlyPublic ? 'public' : 'all', ...changes, counts }, progress);
   }
+  const doubts = (): Pick<OutputNotes, 'undecided'> => (undecided.size > 0 ? { undecided: [...undecided].sort() } : {});
   const files = await synchronise({
     ...order,
     destination,
@@ -98,7 +107,7 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
       ...exportedTables.flatMap((table) => tableFiles(db, table)),
       { name: packageName, rank: 2, content: describe },
     ],
-    describe: () => ({ holds: 'dataset', ...audience, ...changes }),
+    describe: () => ({ holds: 'dataset', ...audience, ...changes, ...doubts() }),
     isOwn: (name) => ownPath.test(name),
   });
   return {
@@ -112,6 +121,7 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
     removed: 0,
     passed: [...matching.values()].filter((isMatch) => !isMatch).length,
     ...(publicStore && leftOut(db, publicStore.checked, onlyCleared ? matching : null)),
+    ...doubts(),
     dataset: { meetings: counts.meetings, papers, ...files },
   };
 }
@@ -151,17 +161,17 @@ async function textOf(
   publicStore: ProtectedStore | undefined,
   id: string,
   version: string,
-): Promise<string | null> {
+): Promise<{ text: string | null; isUndecided?: boolean | undefined }> {
   const { record } = (await readVersion(store, id, version)) ?? {};
   if (record === undefined) throw new HiddenMeanwhile();
   if (!publicStore) {
     const bytes = await orCorruption(readText(store, record, version));
-    return bytes instanceof Error ? null : Buffer.from(bytes).toString();
+    return { text: bytes instanceof Error ? null : Buffer.from(bytes).toString() };
   }
   const view = await readPublicView(publicStore, record, version);
   const shown = publicDocumentOf(record, view, view.fullText());
   if (shown === null) throw new HiddenMeanwhile();
-  return shown.text;
+  return { text: shown.text, isUndecided: view.hasUndecidedMatches };
 }
 
 /** `cleared` has the documents of a dataset that holds only those. Counts of 0 are omitted. */

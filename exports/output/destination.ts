@@ -28,6 +28,8 @@ export const outputNotes = z.object({
   /** The numbers of a dataset's files in `changes/`. */
   firstChange: z.int().optional(),
   lastChange: z.int().optional(),
+  /** The ids of a dataset's documents with words that may be a masked name. */
+  undecided: z.array(z.string()).optional(),
   /** The last run has ended by deleting the old versions that a bucket may keep. */
   hasNoOldVersions: z.boolean().optional(),
   files: z.record(z.string(), z.union([sentFile, formerFile])),

@@ -1,3 +1,4 @@
+import type { Listing } from '#catalogue/inventory.ts';
 import { type LeftOutCounts, withOmission } from '#pipeline/public/left-out.ts';
 import type { Protect } from '#pipeline/public/protected-store.ts';
 import { lackingIn } from '#pipeline/public/unanswered.ts';
@@ -32,6 +33,8 @@ export interface PushOrder extends SiteAddress {
   readonly reset?: boolean;
   /** Called before each push of the public view. */
   readonly protect: Protect;
+  /** Called before each push of everything. See `Catalogue.listFromLogs`. */
+  readonly listFromLogs?: (() => Promise<Listing | undefined>) | undefined;
   /** Called when the index is known to be ours, and before its first document is sent. */
   readonly beforeWrite?: (() => Promise<unknown>) | undefined;
   readonly batchBytes?: number;
@@ -64,7 +67,8 @@ export interface PushSummary extends Delivered, LeftOutCounts {
 export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const { store, feed, index, onlyPublic, onlyCleared = false, batchBytes = pushLimits.batchBytes } = order;
   const publicStore = onlyPublic ? await order.protect() : undefined;
-  const head = await feed.head(publicStore);
+  const listing = onlyPublic ? undefined : await order.listFromLogs?.();
+  const head = await feed.head(publicStore, listing);
   if (order.reset) await index.drop();
   const state = await resumeState(index, head, { onlyPublic, onlyCleared });
   await order.beforeWrite?.();
@@ -72,8 +76,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   // A record that was made meanwhile is withheld. Noting that makes the next push send it.
   if (publicStore && (changes.at(-1)?.cursor ?? head) !== head) await feed.head(publicStore);
   const signal = order.signal ?? new AbortController().signal;
-  const catalogue = exportCatalogue({ store, catalogue: order.catalogue, publicStore, onlyCleared, signal });
-  const file = await catalogue.update();
+  const file = await exportCatalogue({ ...order, publicStore, onlyCleared, isFollowed: !!listing, signal }).update();
   const placements = await readPlacements(file, publicStore, order);
   const [sent, digests] = [sentPlacements(store, state.identity), digestsOf(placements)];
   const isMoved = nameOf(digests) !== state.placements;

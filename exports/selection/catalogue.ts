@@ -5,6 +5,7 @@ import { catalogueFileOrTemporary, clearedCatalogueFile, publicCatalogueFile } f
 import { updateCatalogue } from '#catalogue/update.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
+import { exportLimits } from '../limits.ts';
 
 interface Source {
   readonly store: Store;
@@ -13,6 +14,8 @@ interface Source {
   /** Set for a public export. */
   readonly publicStore: ProtectedStore | undefined;
   readonly onlyCleared: boolean;
+  /** The full catalogue has just taken in the store's logs. */
+  readonly isFollowed?: boolean | undefined;
   readonly signal: AbortSignal;
 }
 
@@ -25,7 +28,8 @@ interface ExportCatalogue {
  * The full catalogue, the public one, or one of the cleared documents. The public catalogue cannot serve for
  * those: its names of people and titles of cases may come from documents that nobody has checked.
  */
-export function exportCatalogue({ store, catalogue, publicStore, onlyCleared, signal }: Source): ExportCatalogue {
+export function exportCatalogue(source: Source): ExportCatalogue {
+  const { store, catalogue, publicStore, onlyCleared, isFollowed, signal } = source;
   const locate = (): string => {
     const full = catalogueFileOrTemporary(store, catalogue ?? null);
     if (!publicStore) return full;
@@ -35,18 +39,15 @@ export function exportCatalogue({ store, catalogue, publicStore, onlyCleared, si
   return {
     async update() {
       const file = locate();
-      return (await updateCatalogue({ ...options, file, only: publicStore && (await changedIn(file, publicStore)) }))
-        .file;
+      const only = publicStore ? await changedIn(file, publicStore) : isFollowed ? [] : undefined;
+      return (await updateCatalogue({ ...options, file, only })).file;
     },
   };
 }
-
-/** Above this many documents, listing the store is cheaper than looking each one up. */
-const maxLookups = 200;
 
 /** The privacy check has looked at the store, so a public catalogue need not list it again. Undefined stands for all. */
 async function changedIn(file: string, { checked }: ProtectedStore): Promise<string[] | undefined> {
   // The update reports or mends a file that cannot be read.
   const found = await readSnapshot(file, true, (db) => differingFromCheck(db, checked)).catch(() => null);
-  return found && found.result.length <= maxLookups ? found.result : undefined;
+  return found && found.result.length <= exportLimits.maxLookups ? found.result : undefined;
 }

@@ -7,6 +7,7 @@ import { parseFilter } from '#catalogue/filter.ts';
 import { catalogueFileOf } from '#catalogue/location.ts';
 import { publishedSearches } from '#catalogue/news/published.ts';
 import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
+import { editedSince } from '#pipeline/store/edits/recent.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import { siteAssetsFolder } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
@@ -17,7 +18,7 @@ import { addDecisionPages } from './decisions/page.ts';
 import { localCopyOf, openCache } from './documents/cache.ts';
 import { requireNothingHidden } from './documents/later-edits.ts';
 import { filedUnder } from './documents/organizations.ts';
-import { listFiles, type Run } from './documents/sources.ts';
+import { currentFiles, type Run } from './documents/sources.ts';
 import { updateCache } from './documents/update.ts';
 import { addDownloads } from './downloads.ts';
 import { addFeeds } from './feeds.ts';
@@ -61,7 +62,8 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   if (!bucket) checkApart(out, run.store.place);
   using folder = openSiteFolder(bucket ? localCopyOf(run.store, out, run.catalogue) : out, run.signal);
   using db = openCache(run.store, folder.root, run.catalogue);
-  const files = await listFiles(run);
+  const lastEdit = run.followsLogs ? (await editedSince(run.store, -1)).last : undefined;
+  const files = await currentFiles(db, run);
   const { edits, withheld } = await readPublicEdits(run.store);
   await updateCache(db, run, files, criteria, edits);
   const { archive, lastingIdOf, feeds, forward } = await continueSite(run.store, db, {
@@ -109,7 +111,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));
   const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
   run.announce?.('commit', archive.meetings.length);
-  await requireNothingHidden(run, files);
+  await requireNothingHidden(run, files, lastEdit);
   await saveHistory();
   const copies = copiesFolder(run, folder.root);
   const editedPaths = folder.saveEdited(copies);

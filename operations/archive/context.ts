@@ -1,5 +1,6 @@
 // What an Archive owns, and lends to its tasks. Entry points never get it.
 import type { DatabaseSync } from 'node:sqlite';
+import type { Listing } from '#catalogue/inventory.ts';
 import type { Update } from '#catalogue/update.ts';
 import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
 import type { Checked, Protect } from '#pipeline/public/protected-store.ts';
@@ -31,6 +32,8 @@ export interface Catalogue {
    * it first lists the store once. A live catalogue has its own way.
    */
   followLogs?(isAnew?: boolean): void;
+  /** For an output that needs no privacy check: takes in the logs, and lists the documents. Undefined unless they are followed. */
+  listFromLogs?(): Promise<Listing | undefined>;
   /** Waits until the full catalogue has every reported change, also those in the background. */
   caughtUp(): Promise<void>;
   /** The path of the full catalogue, which need not exist yet. */

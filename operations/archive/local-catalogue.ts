@@ -105,6 +105,11 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
     followLogs(isAnew) {
       logs = isAnew ? 'restart' : 'follow';
     },
+    async listFromLogs() {
+      if (logs === undefined) return undefined;
+      await updateForCheck(file(), [...(reported ?? [])]);
+      return readCurrent(file(), false, (await import('#catalogue/inventory.ts')).listingIn);
+    },
     caughtUp: async () => void (await updatedFull()),
     async status(isPublic) {
       const revision = (await snapshots()).revisionOf(isPublic ? publicCatalogueFile(file()) : file());

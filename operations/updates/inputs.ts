@@ -1,5 +1,6 @@
 // Digests of all that an output is made from, which tell whether it has to be made again.
 
+import type { Listing } from '#catalogue/inventory.ts';
 import { readEdits } from '#catalogue/links/edits/repository.ts';
 import { publishedSearches } from '#catalogue/news/published.ts';
 import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
@@ -18,10 +19,11 @@ export async function publicInputs(store: ProtectedStore): Promise<string> {
   return digestOf(documents, (await readPublicEdits(store)).edits, masks, await publishedSearches(store));
 }
 
-/** For an output that has everything. */
-export async function internalInputs(store: Store): Promise<string> {
-  const records = await Array.fromAsync(currentRecords(store), ({ key }) => key);
-  return digestOf(records, await readEdits(store), choicesIn(await readVersions(store)), [
-    ...(await readAnswers(store)),
-  ]);
+/** For an output that has everything. Without `listing`, it lists the store. */
+export async function internalInputs(store: Store, listing?: Listing): Promise<string> {
+  const documents = listing ?? [
+    await Array.fromAsync(currentRecords(store), ({ key }) => key),
+    [...(await readAnswers(store))],
+  ];
+  return digestOf(documents, await readEdits(store), choicesIn(await readVersions(store)));
 }

@@ -57,13 +57,13 @@ const site: Kind = {
       : siteFiles(output.place).map(
           (name) => fs.statSync(path.join(output.place, name), { throwIfNoEntry: false })?.size,
         ),
-  async write(context, { place, options, logo }, { signal }) {
+  async write(context, { place, options, logo }, { signal, followsLogs }) {
     const { publish } = await import('../tasks/output/publish.ts');
     await using temporary = logo ? await fs.promises.mkdtempDisposable(temporaryPrefix('minutebook-logo-')) : undefined;
     const given = temporary && { logo: path.join(temporary.path, 'logo') };
     if (given && logo) fs.writeFileSync(given.logo, logo, 'base64');
     const input = parseInput(publish.input, { ...options, ...given, out: place, remember: false });
-    const report = await publish.run(context, input, { signal });
+    const report = await publish.run(context, input, { signal, isRepeated: true, followsLogs });
     const isSame = report.files.written + report.files.deleted === 0;
     const isComplete = report.withoutPdf.length === 0;
     return { count: report.published, problems: (await problems()).problemsOfSite(report), isSame, isComplete };

@@ -1,10 +1,11 @@
 // Tells what an output lacks or risks after an update has written it.
-import type { PushSummary } from '#exports/push/push.ts';
 import type { PublishReport } from '#exports/site/options.ts';
 import { editedText } from '#exports/site/report.ts';
+import type { ExportSummary } from '#exports/summary.ts';
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import { lackingText } from '#pipeline/public/unanswered.ts';
 import type { Problem } from '#schemas/updates.ts';
+import { type Unordered, unorderedMessage } from '../tasks/output/unordered.ts';
 
 const undecided = (document: string, path = document.slice(0, 12)): Problem => ({
   code: 'undecided',
@@ -27,6 +28,16 @@ const behind: Problem = {
   advice: 'Run `minutebook upgrade`, which also verifies the store.',
   isAlarm: true,
 };
+
+/** An update fails for them by itself. */
+const unorderedOf = ({ unordered = [] }: Unordered): Problem[] =>
+  unordered.map(({ id, path }) => ({
+    code: 'held',
+    message: unorderedMessage,
+    advice: 'Choose one with `minutebook versions order ID`.',
+    path,
+    document: id,
+  }));
 
 const alarmsOf = (unanswered: number | undefined, isBehind: boolean): Problem[] => [
   ...(unanswered ? [{ code: 'unanswered', message: lackingText({ unanswered }), isAlarm: true }] : []),
@@ -52,6 +63,7 @@ export function problemsOfSite(report: PublishReport): Problem[] {
     ...report.undecided.map(({ id, name }) => undecided(id, name)),
     ...report.garbled.map(({ id, name }) => ({ code: 'garbled', message: garbled, path: name, document: id })),
     ...held,
+    ...unorderedOf(report),
     ...(report.withheldTexts ? [withheldTexts] : []),
     ...(edited ? [{ code: 'edited', message: editedText(edited) }] : []),
   ];
@@ -59,12 +71,13 @@ export function problemsOfSite(report: PublishReport): Problem[] {
 
 /** A push counts only the documents that have changed, so the check of a public index or dataset tells what else it lacks. */
 export function problemsOfData(
-  summary: Pick<PushSummary, 'unanswered' | 'outdated' | 'undecided'>,
+  summary: Pick<ExportSummary, 'unanswered' | 'outdated' | 'undecided'> & Unordered,
   checked: Checked | undefined,
 ): Problem[] {
   const isBehind = Object.values(checked ?? {}).some(({ hold, isStale }) => (hold ? hold !== 'superseded' : isStale));
   return [
     ...alarmsOf(summary.unanswered, isBehind || !!summary.outdated),
     ...(summary.undecided ?? []).map((id) => undecided(id)),
+    ...unorderedOf(summary),
   ];
 }

@@ -45,7 +45,7 @@ export async function updateEachOutput(
     return reused || context.protectAll(id);
   };
   async function inputsOf({ options }: Place): Promise<string> {
-    if (options.all) return internalInputs(store);
+    if (options.all) return internalInputs(store, await context.catalogue.listFromLogs?.());
     if (check === undefined) [check, isFresh] = [context.protectAll(), true];
     return publicInputs(await check);
   }

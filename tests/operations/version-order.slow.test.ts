@@ -44,9 +44,18 @@ it('publishes neither of two that nothing orders, and fails until a person has c
   ])
     expect(await run(office, ...args)).toMatchObject({ code: 8, stderr: expect.stringContaining('neither is public') });
   expect(await office.published()).toMatch(/^(?!.*rafters).*ducks/s);
-  expect((await run(office, 'publish', '--no-pdf', '--out', office.site)).stdout).toContain(
-    'nothing tells which is later',
-  );
+  const named = { code: 8, stderr: expect.stringMatching(/(?=.*a\.pdf)(?=.*b\.pdf).*neither is public/) };
+  expect(await run(office, 'publish', '--no-pdf', '--out', office.site)).toMatchObject({
+    ...named,
+    stdout: expect.stringContaining('nothing tells which is later'),
+  });
+  const exported = (to: string, ...more: string[]) =>
+    run(office, 'export', '--to', to, '--out', `${office.site}-${to}`, '--no-remember', ...more);
+  expect(await exported('csv')).toMatchObject({ code: 0 });
+  for (const to of ['json', 'csv', 'oparl', 'meilisearch'])
+    expect(await exported(to, '--public'), to).toMatchObject(named);
+  expect(fs.readFileSync(`${office.site}-csv/export.json`, 'utf8')).not.toContain('a.pdf');
+  expect(await exported('json', '--until', '2024-03')).toMatchObject({ code: 0 });
   expect(await versions(office, id)).toMatchObject({ isUnordered: true });
   await order(office, 'order', id);
   expect((await run(office, 'update')).code).toBe(0);

@@ -13,6 +13,7 @@ import { dateDefinitions } from './dates.ts';
 const cacheKibibytes = 32 * 1024;
 
 const definitions = `
+  CREATE TABLE site_listing (id TEXT PRIMARY KEY, checked TEXT NOT NULL, file TEXT NOT NULL) STRICT;
   CREATE TABLE site_files (id TEXT PRIMARY KEY, fingerprint TEXT NOT NULL) STRICT;
   CREATE TABLE site_documents (id TEXT PRIMARY KEY, file TEXT NOT NULL REFERENCES site_files(id) ON DELETE CASCADE,
     name TEXT NOT NULL, omission TEXT, reason TEXT, message TEXT, version TEXT, cleared INTEGER, reviewed INTEGER,

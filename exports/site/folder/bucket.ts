@@ -11,7 +11,7 @@ interface SiteBucket {
   /** True if a site has been sent there, even an empty one. */
   readonly hasSite: boolean;
   /** Deletes what the site in this folder no longer has, and then sends what differs. */
-  send(root: string, run: Pick<Run, 'signal' | 'beforeWrite'>): Promise<FileCounts>;
+  send(root: string, run: Pick<Run, 'signal' | 'beforeWrite' | 'followsLogs'>): Promise<FileCounts>;
 }
 
 /** Throws `bad_args` if there is no such bucket. */
@@ -19,7 +19,7 @@ export async function openSiteBucket(store: Store, address: string): Promise<Sit
   const destination = await openBucket(store, address);
   return {
     hasSite: (await destination.readNotes()) !== undefined,
-    send: async (root, { signal, beforeWrite }) =>
+    send: async (root, { signal, beforeWrite, followsLogs }) =>
       synchronise({
         destination,
         earlier: await destination.readNotes(),
@@ -32,6 +32,7 @@ export async function openSiteBucket(store: Store, address: string): Promise<Sit
         })),
         describe: () => ({ holds: 'website', public: true, onlyCleared: false }),
         isOwn: isSitePath,
+        trustsNotes: followsLogs,
         beforeWrite,
         signal,
       }),

@@ -2,6 +2,7 @@
 
 import fs from 'node:fs';
 import path from 'node:path';
+import { readSnapshot } from '#catalogue/live/snapshot.ts';
 import { writeDataset } from '#exports/dataset/dataset.ts';
 import { exportStore } from '#exports/export.ts';
 import { exportFormats } from '#exports/formats.ts';
@@ -17,6 +18,7 @@ import type { Checked } from '#pipeline/public/protected-store.ts';
 import { openStore } from '#pipeline/store/objects/address.ts';
 import { serve } from '#pipeline/system/processes/child.ts';
 import type { CallContext } from '#pipeline/system/processes/protocol.ts';
+import { unorderedIn, unorderedMessage } from '../../tasks/output/unordered.ts';
 import { lockOutput } from '../../updates/lock.ts';
 import { type NewPlace, rememberPlace } from '../../updates/places.ts';
 import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
@@ -100,7 +102,11 @@ async function build(order: Order, { signal, emit }: CallContext<BuildStatus['pr
   await using _lock = remembered && (await lockOutput(store, remembered, signal));
   const beforeWrite = remembered && (() => rememberPlace(store, remembered));
   const run = { store, jobs, catalogue, signal, startStep, beforeWrite };
-  return await (request.kind === 'site' ? buildSite(run, request.settings, order) : buildExport(run, request, order));
+  const report =
+    request.kind === 'site' ? await buildSite(run, request.settings, order) : await buildExport(run, request, order);
+  if (!Object.values(order.checked).some(({ isUnordered }) => isUnordered)) return report;
+  const { unordered = [] } = (await readSnapshot(order.catalogue, false, unorderedIn))?.result ?? {};
+  return { ...report, problems: [...report.problems, ...unordered.map((one) => `${one.path}: ${unorderedMessage}`)] };
 }
 
 export type PublisherMethods = { build: typeof build; update: typeof update; updateOutputs: typeof updateOutputs };

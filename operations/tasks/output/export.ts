@@ -17,6 +17,7 @@ import type { Warning } from '../warning.ts';
 import { exportDataset } from './dataset.ts';
 import { meetingFilter, rememberOption, siteUrl, staleFeed } from './options.ts';
 import { outputPlace } from './places.ts';
+import { type Unordered, unorderedIn } from './unordered.ts';
 
 const flag = z.boolean().default(false);
 
@@ -56,7 +57,7 @@ const input = meetingFilter.extend({
 });
 type Input = z.output<typeof input>;
 
-interface Exported extends ExportSummary {
+interface Exported extends ExportSummary, Unordered {
   /** True if `out` is a workbook, and not a folder. */
   readonly isFile: boolean;
   readonly warnings: readonly Warning<'advice' | 'problem' | 'stale_feed'>[];
@@ -93,6 +94,10 @@ export const exportRecords = defineTask({
       throw new MinutebookError('bad_args', '--site-url needs a search feed or --passages.');
     const out = await outputPlace(store, options.out);
     const common = { store, protect, catalogue: catalogue.customFile(), selection, out, signal };
+    const withUnordered = async (summary: ExportSummary): Promise<ExportSummary & Unordered> => ({
+      ...summary,
+      ...(summary.public && (await catalogue.readAsShown((db) => unorderedIn(db, selection.filter)))),
+    });
     const format = exportFormats.find(({ name }) => name === options.to);
     if (format === undefined) {
       if (options.allVersions)
@@ -100,8 +105,9 @@ export const exportRecords = defineTask({
       if (!call.isRepeated && isS3Address(store.place)) catalogue.followLogs?.();
       const { to, body, organization, from, until, language, all, cleared, remember } = options;
       const kept = { to, body, organization, from, until, language, ...(all && { all }), ...(cleared && { cleared }) };
-      const summary = await exportDataset({ ...common, trustsNotes }, remember ? kept : undefined);
-      return { ...summary, isFile: false, warnings: [] };
+      const order = { ...common, trustsNotes, listFromLogs: catalogue.listFromLogs };
+      const summary = await exportDataset(order, remember ? kept : undefined);
+      return { ...(await withUnordered(summary)), isFile: false, warnings: [] };
     }
     const warnings: Exported['warnings'][number][] = warn(adviceOn(options));
     const progress = startProgress?.(await countDocuments(store, selection));
@@ -123,9 +129,10 @@ export const exportRecords = defineTask({
     };
     try {
       const isFile = await isWorkbookFile(order);
-      if (!isBucket) return { ...(await (isFile ? exportWorkbookFile(order) : exportStore(order))), isFile, warnings };
-      const { exportToBucket } = await import('#exports/output/bucket-export.ts');
-      return { ...(await exportToBucket(order, isFile)), isFile, warnings };
+      const summary = isBucket
+        ? await (await import('#exports/output/bucket-export.ts')).exportToBucket(order, isFile)
+        : await (isFile ? exportWorkbookFile(order) : exportStore(order));
+      return { ...(await withUnordered(summary)), isFile, warnings };
     } finally {
       progress?.end();
     }

@@ -4,6 +4,7 @@ import path from 'node:path';
 import * as z from 'zod';
 import { questionsAboutPublished } from '#catalogue/check-up/site-names.ts';
 import { doubtText } from '#catalogue/check-up/wording.ts';
+import { parseFilter } from '#catalogue/filter.ts';
 import type { Run } from '#exports/site/documents/sources.ts';
 import { type PublishReport, siteLocales } from '#exports/site/options.ts';
 import { publishSite } from '#exports/site/publish.ts';
@@ -13,10 +14,13 @@ import { lockOutput } from '../../updates/lock.ts';
 import { type Call, defineTask } from '../task.ts';
 import { meetingFilter, rememberOption } from './options.ts';
 import { outputPlace, untilUnchanged } from './places.ts';
+import { unorderedIn } from './unordered.ts';
 
 const [text, flag] = [z.string().optional(), z.boolean().optional()];
 
-interface Hooks extends Partial<Pick<Run, 'startStep' | 'announce'>> {
+interface Hooks extends Partial<Pick<Run, 'startStep' | 'announce' | 'followsLogs'>> {
+  /** An update repeats it, and asks no questions about names. */
+  readonly isRepeated?: boolean;
   /** Called after the privacy check, before anything is written. */
   readonly onChecked?: () => void;
 }
@@ -38,7 +42,7 @@ export const publish = defineTask({
   }),
   async run(context, { out, remember, ...options }, call: Call<Hooks>): Promise<PublishReport> {
     const { protectAll, jobs, catalogue } = context;
-    const { onChecked, startStep = () => () => undefined, ...controls } = call;
+    const { onChecked, isRepeated, startStep = () => () => undefined, ...controls } = call;
     const place = await outputPlace(context.store, out);
     const output = {
       kind: 'site',
@@ -47,11 +51,14 @@ export const publish = defineTask({
     } as const;
     await using _lock = remember ? await lockOutput(context.store, output, call.signal) : undefined;
     const beforeWrite = remember ? () => rememberPlace(context.store, output) : undefined;
-    const report = await untilUnchanged(async (attempt) => {
+    const published = await untilUnchanged(async (attempt) => {
       const store = await protectAll();
       if (attempt === 1) onChecked?.();
       return publishSite({ ...controls, store, jobs, startStep, beforeWrite }, place, options);
     });
+    const filter = parseFilter({ ...options, to: options.until });
+    const report = { ...published, ...(await catalogue.readAsShown((db) => unorderedIn(db, filter))) };
+    if (isRepeated) return report;
     const leftOut = report.leftOut.flatMap(({ documents }) => documents.map(({ id }) => id));
     const dismissed = await readDismissals(context.store);
     const doubts = await catalogue.read(false, (db) => questionsAboutPublished(db, dismissed, leftOut, options.people));

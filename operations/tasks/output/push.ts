@@ -16,6 +16,7 @@ import { lockOutput } from '../../updates/lock.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 import { rememberOption, siteUrl } from './options.ts';
+import { type Unordered, unorderedIn } from './unordered.ts';
 
 const flag = z.boolean().default(false);
 
@@ -24,7 +25,7 @@ interface Hooks extends ProgressHooks {
   readonly isRepeated?: boolean;
   readonly onRetry?: (message: string) => void;
   /** With `follow`: called after the first push, and after each that found changes. */
-  readonly onPush?: (summary: PushSummary) => void;
+  readonly onPush?: (summary: PushSummary & Unordered) => void;
 }
 
 const input = z.strictObject({
@@ -47,7 +48,8 @@ type Input = z.output<typeof input>;
 async function openIndex(options: Input, { signal, onRetry = () => undefined }: Call<Hooks>): Promise<SearchIndex> {
   const { passages, index = passages ? passageIndexName : indexName } = options;
   const address = { url: parseUrl(options.url), index, environment: process.env, passages: passages || undefined };
-  const policy = { ...pushLimits.retry, signal, ...(options.follow && { retries: Number.POSITIVE_INFINITY }) };
+  // While it waits for the engine, it holds the lock of the output. `follow` rather starts the push again.
+  const policy = { ...pushLimits.retry, signal, ...(options.follow && { retries: pushLimits.followRetries }) };
   return (await engines[options.to]())(address, withBackoff(policy, onRetry));
 }
 
@@ -60,7 +62,7 @@ export async function askIndex(options: Input, signal: AbortSignal): Promise<unk
 export const push = defineTask({
   input,
   /** With `follow`, it only ends by rejecting. */
-  async run({ store, protectAll, catalogue }, options, call: Call<Hooks>): Promise<PushSummary> {
+  async run({ store, protectAll, catalogue }, options, call: Call<Hooks>): Promise<PushSummary & Unordered> {
     const { signal, startProgress, onRetry = () => undefined, onPush = () => undefined } = call;
     if (options.all && options.cleared)
       throw new MinutebookError('bad_args', 'An index of everything cannot be public. Give only one of the options.');
@@ -85,14 +87,16 @@ export const push = defineTask({
       siteUrl: options.siteUrl,
       sitePdf: options.sitePdf,
       protect: protectAll,
+      listFromLogs: catalogue.listFromLogs,
       beforeWrite: remember ? () => rememberPlace(store, output) : undefined,
       reset,
       signal,
       ...(startProgress && { startProgress }),
     };
-    async function pushAlone(own: PushOrder): Promise<PushSummary> {
+    async function pushAlone(own: PushOrder): Promise<PushSummary & Unordered> {
       await using _lock = remember ? await lockOutput(store, output, signal) : undefined;
-      return await pushChanges(own);
+      const summary = await pushChanges(own);
+      return { ...summary, ...(summary.public && (await catalogue.readAsShown(unorderedIn))) };
     }
     if (!follow) return pushAlone(order);
     return followChanges(order, { intervalMilliseconds: interval * 1000, push: pushAlone, onPush, onRetry });

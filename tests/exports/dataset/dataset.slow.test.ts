@@ -1,10 +1,14 @@
 // The dataset in a folder, and the safe defaults of the other exports, through the command line and the library.
 
 import fs from 'node:fs';
+import path from 'node:path';
+import { unzipSync } from 'fflate';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import type { BuildList } from '#apps/server/publishing/build-routes.ts';
 import { lockOutput } from '#operations/updates/lock.ts';
 import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { makePdf } from '#tests/apps/command.ts';
+import { openSite } from '#tests/apps/server/site.ts';
 import { openArchive } from '../../../index.ts';
 import { clerkIn, meetings } from '../../operations/updates/clerk.ts';
 import { openDesk } from '../../operations/updates/desk.ts';
@@ -51,6 +55,13 @@ it('has each meeting once under a lasting id, and follows a revision, a mask and
     },
   ]);
   await countsIn(data);
+
+  await must('people', 'rename', 'Maud Ferris', 'Maud Ferris-Hale');
+  await update();
+  expect(jsonIn(data, `meetings/${january}.json`).attendance[0].person.name).toBe('Maud Ferris-Hale');
+  await must('bodies', 'rename', meeting.body.id, 'Heath Assembly');
+  await update();
+  expect(jsonIn(data, `meetings/${january}.json`).body.name).toBe('Heath Assembly');
 
   expect(await textIn(data)).toContain('Hester Quill');
   await must('masks', 'add', 'Hester Quill');
@@ -134,6 +145,51 @@ it.each(['meilisearch', 'csv', 'ndjson'])('--since of %s has a rename, a new ver
   expect(await next()).toMatchObject({ removed: 1, text: expect.stringContaining(draft) });
   await must('masks', 'add', 'Heath Assembly');
   expect(await next()).toMatchObject({ documents: 2, text: expect.not.stringContaining('Heath Assembly') });
+});
+
+it('names the documents with words that may be a masked name, until they are decided', async () => {
+  const { must, run, save, take, exported } = await town();
+  const id = await save('in/february.pdf', { ...meetings.february, remark: 'Mrs Quill has the plot by the gate.' });
+  await take();
+  await must('masks', 'add', 'Hester Quill');
+  expect(await exported('json', '--out', 'data')).toMatchObject({ undecided: [id] });
+  expect(await run('export', '--to', 'json', '--out', 'data')).toMatchObject({
+    stdout: expect.stringContaining('0 files written'),
+    stderr: expect.stringContaining('1 document with words that may be a masked name'),
+  });
+  await must('masks', 'add', 'Quill');
+  expect(await exported('json', '--out', 'data')).not.toHaveProperty('undecided');
+});
+
+it('is the same through the command, the library and the API', async () => {
+  const { exported, at, data, must } = await town();
+  await must('masks', 'add', 'Hester Quill');
+  await exported('json', '--out', 'data', '--cleared', '--no-remember');
+  const archive = await openArchive(at('minutes-store'));
+  onTestFinished(archive.close);
+  expect(await archive.export(at('library'), { to: 'json' })).toMatchObject({ public: true, dataset: { meetings: 2 } });
+  expect(await must('sources')).toContain(at('library'));
+  const server = await openSite({ redis: null, store: at('minutes-store') });
+  onTestFinished(server.close);
+  const key = server.key('review');
+  const latest = async () => ((await server.ask('/v1/builds', { key })).json() as BuildList).builds[0];
+  async function download(name: string, more: object): Promise<string> {
+    await server.ask('/v1/builds', { key, method: 'POST', body: { kind: 'export', format: 'json', ...more } });
+    await expect.poll(async () => (await latest())?.state, { timeout: 60_000 }).not.toBe('running');
+    expect(await latest()).toMatchObject({ state: 'done', documents: 2, problems: [] });
+    const { bytes } = await server.ask(`/v1/builds/${(await latest())?.id}/download`, { key });
+    for (const [file, content] of Object.entries(unzipSync(bytes))) {
+      fs.mkdirSync(path.dirname(at(name, file)), { recursive: true });
+      fs.writeFileSync(at(name, file), content);
+    }
+    return at(name);
+  }
+  for (const folder of [at('library'), await download('api', {})]) {
+    expect(await countsIn(folder)).toEqual({ meetings: 2, decisions: 4 });
+    expect(entriesIn(folder)).toEqual(entriesIn(data));
+    expect(await textIn(folder)).not.toContain('Quill');
+  }
+  expect(await textIn(await download('internal', { all: true }))).toContain('Hester Quill');
 });
 
 it('says that an output is behind while it takes long to write', async () => {

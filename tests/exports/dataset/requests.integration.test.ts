@@ -1,4 +1,4 @@
-// What one more document costs a server's dataset and index, in requests to the store and in files.
+// What one more document costs a server's datasets, indexes and website, in requests to the store and in files.
 import path from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Archive } from '#operations/archive/archive.ts';
@@ -35,6 +35,9 @@ async function costAmong(size: number, url: string) {
   await using archive = new Archive(await openLocalResources({ store: '', catalogue, jobs: 1 }, store));
   await archive.run('export', { to: 'json', out });
   await archive.run('push', { to: 'meilisearch', url, index: `among-${size}` });
+  await archive.run('export', { to: 'json', out: `${out}-all`, all: true });
+  await archive.run('push', { to: 'meilisearch', url, index: `all-among-${size}`, all: true });
+  await archive.run('publish', { out: `${out}-site`, unreviewed: true, pdf: false });
   await archive.run('updateOutputs', { logs: 'restart' });
   const [record, log] = [minutes(size), openRunLog(store)];
   await keep(store, record);
@@ -43,9 +46,10 @@ async function costAmong(size: number, url: string) {
   const before = new Set(jsonIn(out, 'datapackage.json').resources.map((each: object) => JSON.stringify(each)));
   for (const spy of spies) spy.mockClear();
   const { outputs } = await archive.run('updateOutputs', { logs: 'follow' });
-  expect(outputs).toMatchObject([
-    { kind: 'dataset', state: 'updated', count: size + 1 },
-    { kind: 'index', state: 'updated', count: 1 },
+  expect(outputs.map(({ kind, state, count }) => `${kind} ${state} ${count}`).sort()).toEqual([
+    ...Array(2).fill(`dataset updated ${size + 1}`),
+    ...Array(2).fill('index updated 1'),
+    `site updated ${size + 1}`,
   ]);
   const keys = spies.flatMap(({ mock }) => mock.calls.map(([key]) => key));
   expect(keys.filter((key) => /^(?:originals|records|history|publication|arrivals)\/$/.test(key))).toEqual([]);

@@ -18,7 +18,7 @@ import { unknownAddress } from '#exports/oparl/addresses.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
 import type { InputOf } from '#operations/tasks/registry.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
-import { leftOutText, outdatedText, unclearedText } from './uncleared.ts';
+import { leftOutText, outdatedText, unclearedText, warnOfUndecided } from './uncleared.ts';
 
 type ExportOptions = InputOf<'export'> & { readonly store: string; readonly catalogue?: string };
 
@@ -115,7 +115,8 @@ async function exportRecords({ store, catalogue, ...options }: ExportOptions, co
     if (summary.skipped) process.exitCode = errorTable.partial.exitCode;
     if (settings.json) printJson(summary);
     else if (!settings.quiet) print(summaryText(summary, options.out, isIncremental, isFile));
-    failIfLacking({ unanswered: summary.unanswered }, settings);
+    failIfLacking(summary, settings);
+    if (!settings.json) warnOfUndecided(summary, 'dataset', 'export');
   } catch (error) {
     const exitCode = interruption.exitCode();
     if (exitCode === null) throw error;

@@ -5,6 +5,7 @@ import pc from 'picocolors';
 import { archiveOf } from '#apps/cli/archive.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { laterInterruption } from '#apps/cli/interruption.ts';
+import { failIfLacking } from '#apps/cli/lacking.ts';
 import { noRememberOption, storeOption } from '#apps/cli/options.ts';
 import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
 import { settingsOf } from '#apps/cli/settings.ts';
@@ -117,6 +118,7 @@ async function publish(
     process.exitCode = report.written ? (isPartial ? errorTable.partial.exitCode : 0) : errorTable.bad_args.exitCode;
     if (settings.json) printJson(report);
     else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
+    failIfLacking({ unordered: report.unordered ?? [] }, settings);
     if (!settings.json && report.undecided.length > 0) notice(undecidedText(report));
     if (!settings.json && report.garbled.length > 0) notice(garbledText(report));
     if (!settings.json && report.edited) notice(`${pc.yellow('warning')} ${editedText(report.edited)}`);

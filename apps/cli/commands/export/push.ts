@@ -1,7 +1,6 @@
 // `minutebook push`: keeps a search index in sync with the store.
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import pc from 'picocolors';
 import { runTask } from '#apps/cli/archive.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { listenForInterruption } from '#apps/cli/interruption.ts';
@@ -14,7 +13,7 @@ import { indexName, passageIndexName } from '#exports/opensearch/index-template.
 import { credentialVariables, type Engine, engineNames, validIndexName } from '#exports/push/engines.ts';
 import type { PushSummary } from '#exports/push/push.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
-import { leftOutText, outdatedText, unclearedText } from './uncleared.ts';
+import { leftOutText, outdatedText, unclearedText, warnOfUndecided } from './uncleared.ts';
 
 interface PushOptions {
   readonly store: string;
@@ -94,7 +93,7 @@ async function push({ store, ...options }: PushOptions, command: Command): Promi
 
 function report(summary: PushSummary, settings: Settings): void {
   const { json, quiet } = settings;
-  const { index, documents, upserted, deleted, withoutItems, undecided } = summary;
+  const { index, documents, upserted, deleted, withoutItems } = summary;
   const changes = `${counted(documents, 'document')} changed, ${counted(upserted, summary.passages ? 'passage' : 'item')} sent, ${deleted.toLocaleString('en')} deleted or withheld`;
   const notes = [
     unclearedText(summary),
@@ -106,9 +105,6 @@ function report(summary: PushSummary, settings: Settings): void {
   const result = `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}.`;
   if (json) print(JSON.stringify(summary));
   else if (!quiet) print([result, ...notes].filter(Boolean).join(' '));
-  failIfLacking({ unanswered: summary.unanswered }, settings);
-  if (undecided && !json)
-    notice(
-      `${pc.yellow('warning')} The index has ${counted(undecided.length, 'document')} with words that may be a masked name. Decide them with \`minutebook masks doubts\`, and push again.`,
-    );
+  failIfLacking(summary, settings);
+  if (!json) warnOfUndecided(summary, 'index', 'push');
 }

@@ -1,6 +1,7 @@
 // Says what `export`, `push` and `publish` left out, and what they did with documents that nobody has cleared.
 
-import { counted } from '#apps/cli/terminal.ts';
+import pc from 'picocolors';
+import { counted, notice } from '#apps/cli/terminal.ts';
 import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
 
 /** Empty if there were none. */
@@ -22,6 +23,17 @@ export function outdatedText({ outdated, damaged }: { outdated?: number; damaged
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+export function warnOfUndecided(
+  { undecided }: { readonly undecided?: readonly string[] | undefined },
+  output: 'dataset' | 'index',
+  command: string,
+): void {
+  if (undecided)
+    notice(
+      `${pc.yellow('warning')} The ${output} has ${counted(undecided.length, 'document')} with words that may be a masked name. Decide them with \`minutebook masks doubts\`, and ${command} again.`,
+    );
 }
 
 /** Empty if nothing was left out. */
