@@ -28,6 +28,8 @@ export interface Outlets {
   mcp(tool: string, values: object): Promise<unknown>;
   /** Pushes, and returns all that the index holds. */
   push(): Promise<string>;
+  /** The same without a push. */
+  indexed(): Promise<string>;
 }
 
 /** Another built checkout can be tested, such as an earlier release. */
@@ -36,10 +38,14 @@ const program = path.join(root, 'bin', 'minutebook.mjs');
 const begin = process.env.FUZZ_CHECKOUT ? starter(process.execPath, program) : start;
 const run: typeof minutebook = process.env.FUZZ_CHECKOUT ? (...command) => end(begin(...command)) : minutebook;
 
-/** `onPartial` lets a command end with code 8, and gets all that it printed. */
+/**
+ * `onPartial` lets a command end with code 8, and gets all that it printed. Unless it `keepsOutputs`, the server leaves
+ * the outputs alone, so that each shows what its own command has written.
+ */
 export async function openOutlets(
   ids: readonly string[],
   onPartial?: (printed: string) => void,
+  { keepsOutputs = false } = {},
 ): Promise<Outlets & { headers(scope: 'public' | 'review', route: string): Promise<Headers> }> {
   const folder = fs.mkdtempSync(path.join(scratchFolder(), 'outlets-'));
   const store = path.join(folder, 'store');
@@ -54,7 +60,7 @@ export async function openOutlets(
   ];
   const port = await freePort();
   // With a catalogue of its own, the server gains nothing from the work of the other processes.
-  const serve = `serve --keys keys --port ${port} --catalogue own.sqlite --site built --update-every never --model any --model-url ${model.url}`;
+  const serve = `serve --keys keys --port ${port} --catalogue own.sqlite --site built --update-every ${keepsOutputs ? '6h' : 'never'} --model any --model-url ${model.url}`;
   const server = begin(...command(...serve.split(' ')));
   const ended = end(server);
   const mcp = await connectMcp(process.execPath, [program, 'mcp', '--store', store]);
@@ -70,8 +76,12 @@ export async function openOutlets(
     else if (code !== 0) throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
     return stdout;
   };
+  async function indexed(): Promise<string> {
+    const headers = { authorization: `Bearer ${meilisearchKey}` };
+    return (await fetch(`${index.url}/indexes/minutebook-items/documents?limit=1000`, { headers })).text();
+  }
   return {
-    ...{ folder, ids, library, model, cli, mcp: mcp.results },
+    ...{ folder, ids, library, model, cli, indexed, mcp: mcp.results },
     readers: {
       feed: { cursor: '0', documents: new Map() },
       export: { cursor: '0', documents: new Map() },
@@ -90,10 +100,6 @@ export async function openOutlets(
       const headers = { authorization: `Bearer ${keys[scope].key}` };
       return (await fetch(`http://127.0.0.1:${port}/v1/${route}`, { headers })).headers;
     },
-    async push() {
-      await cli('push', '--to', 'meilisearch', '--url', index.url);
-      const headers = { authorization: `Bearer ${meilisearchKey}` };
-      return (await fetch(`${index.url}/indexes/minutebook-items/documents?limit=1000`, { headers })).text();
-    },
+    push: () => cli('push', '--to', 'meilisearch', '--url', index.url).then(indexed),
   };
 }

@@ -108,7 +108,7 @@ it.each(seeds)('publishes only what the preview shows, with seed %i', async (see
   const withdraw = () => answer([files[0]?.id ?? '', files[1]?.id ?? ''], 'by-wording');
   const approveAll = () => Array.fromAsync(files, ({ id }) => correct(id, { op: 'clear' }));
 
-  let site = await build();
+  let [site, hasStems] = [await build(), false];
   const [published, verdicts] = [new Set<string>(), new Set<boolean | undefined>()];
   for (const [index, step] of [async () => undefined, withdraw, approveAll, ...random].entries()) {
     await step();
@@ -137,18 +137,26 @@ it.each(seeds)('publishes only what the preview shows, with seed %i', async (see
         ? []
         : strFromU8(name.endsWith('fragment') ? gunzipSync(bytes) : bytes),
     );
-    for (const [name, output] of Object.entries({ site: pages.join('\n'), feeds: textBelow(feeds) })) {
-      const marks = marksOf(output.replaceAll('\\n', ' '));
-      const shown = marksOf(previews.join('\n'));
-      // Meilisearch also gets a word's stems. No mark is the start of another, so a stem tells which word it came from.
-      const isStem = (mark: string) => name === 'feeds' && shown.values().some((word) => word.startsWith(mark));
+    // Each stem for Meilisearch must be part of a word in the rest of its item, which is checked with all other output.
+    const stemsField = /,"stems":"([^"]*)"/;
+    const lines = textBelow(feeds).split('\n');
+    for (const line of lines) {
+      const stems = stemsField.exec(line)?.[1]?.split(' ') ?? [];
+      const rest = line.replace(stemsField, '').toLowerCase();
       expect(
-        [...marks.difference(shown)].filter((mark) => !isStem(mark)),
-        `${name}, step ${index}`,
+        stems.filter((stem) => !rest.includes(stem)),
+        `stems, step ${index}`,
       ).toEqual([]);
+      if (stems.some((stem) => stem.startsWith('zq'))) hasStems = true;
+    }
+    const withoutStems = lines.map((line) => line.replace(stemsField, '')).join('\n');
+    for (const [name, output] of Object.entries({ site: pages.join('\n'), feeds: withoutStems })) {
+      const marks = marksOf(output.replaceAll('\\n', ' '));
+      expect([...marks.difference(marksOf(previews.join('\n')))], `${name}, step ${index}`).toEqual([]);
       for (const mark of marks) published.add(`${name} ${mark}`);
     }
   }
+  expect(hasStems).toBe(true);
   expect(verdicts).toEqual(new Set([true, false]));
   for (const name of ['site', 'feeds'])
     for (const mark of ['zqaprayer', 'zqatenant', 'zqcneighbour']) expect(published).toContain(`${name} ${mark}`);

@@ -55,6 +55,10 @@ describe('compose.yaml', () => {
     },
   );
 
+  it('has the server keep a dataset in a bucket beside the store', () => {
+    expect(compose.services.api?.command.join(' ')).toContain('--store s3://minutes --dataset s3://dataset');
+  });
+
   it.each(ours)('gives %s only variables that the code reads', (_name, { environment }) => {
     const unread = Object.keys(environment).filter((name) => !code.some(({ text }) => text.includes(name)));
     expect(unread).toEqual([]);

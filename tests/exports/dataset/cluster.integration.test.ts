@@ -102,8 +102,8 @@ it('follows uploads, a mask and a removal within a minute, also after the server
       expect(await countsIn(copy)).toEqual({ meetings, decisions: 2 * meetings });
       check(await textIn(copy));
       expect(await catchUp()).toEqual(entriesIn(copy));
-      const list = JSON.parse(await api('decisions?limit=1'));
-      expect(list.total).toBe(2 * meetings);
+      expect(JSON.parse(await api('overview')).counts.meetings).toBe(meetings);
+      expect(JSON.parse(await api('decisions?limit=1')).total).toBe(2 * meetings);
     });
 
   const server = await serve();
@@ -114,15 +114,18 @@ it('follows uploads, a mask and a removal within a minute, also after the server
       day,
       sum: 100 + at,
       ...(at === 0 && { kind: 'Draft minutes' }),
-      ...(at > 2 && { resident: 'A resident' }),
+      ...(at > 2 && { resident: at > 4 ? 'A resident' : 'Ivo Marsh' }),
     });
   });
   await upload(Object.fromEntries(pdfs.map(({ bytes }, at) => [`minutes-${at}.pdf`, bytes])));
   await upload({ 'signed.pdf': (await pdfOf({ day: '10 January 2022', sum: 975 })).bytes });
   await settled(24, (text) => {
-    expect(text).toMatch(/Hester Quill/);
+    expect([text.includes('Hester Quill'), text.includes('Ivo Marsh')]).toEqual([true, true]);
     expect([text.includes('£975'), text.includes('£100')]).toEqual([true, false]);
   });
+
+  await api('masks', 'POST', { quote: 'Ivo Marsh' });
+  await settled(24, (text) => expect(text).not.toMatch(/Ivo|Marsh/));
 
   relay.hold = /^PUT \/dataset\/tables\/sections/;
   await api('masks', 'POST', { quote: 'Hester Quill' });
@@ -130,10 +133,10 @@ it('follows uploads, a mask and a removal within a minute, also after the server
   await killWithChildren(server);
   await catchUp();
   await serve();
-  await settled(24, (text) => expect(text).not.toMatch(/Hester|Quill/));
+  await settled(24, (text) => expect(text).not.toMatch(/Hester|Quill|Ivo|Marsh/));
 
   await api(`documents/${pdfs[23]?.id}`, 'DELETE');
-  await settled(23, (text) => expect(text).not.toMatch(/Hester|Quill|£123/));
+  await settled(23, (text) => expect(text).not.toMatch(/Hester|Quill|Ivo|Marsh|£123/));
 });
 
 it("runs the README's first example", async () => {
