@@ -2,6 +2,7 @@
 // Fails unless every accepted upload has exactly one record and is in the index. Needs Linux and `.ci/servers`.
 //
 //   node bench/cluster.ts [SIZE…] [--checkout FOLDER]      default: 300 3000, with this checkout
+//     --uploads N      uploads only so many, after storing the others as invented records, which is quicker
 
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
@@ -25,12 +26,15 @@ import { freePort } from '#tests/servers/program.ts';
 import { startRedis } from '#tests/servers/redis.ts';
 import { startS3 } from '#tests/servers/s3.ts';
 import { Commands } from './cluster/commands.ts';
-import { smallMinutes } from './cluster/minutes.ts';
+import { smallMinutes, storeInvented } from './cluster/minutes.ts';
 import { countRequests } from './cluster/request-counter.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { checkout: { type: 'string', default: path.join(import.meta.dirname, '..') } },
+  options: {
+    checkout: { type: 'string', default: path.join(import.meta.dirname, '..') },
+    uploads: { type: 'string', default: 'Infinity' },
+  },
 });
 const address = 's3://minutes';
 const datasetBucket = 'dataset';
@@ -146,23 +150,30 @@ async function measure(size: number): Promise<void> {
       report(`${step} ${command}`, { cpuSeconds, allRequests: sum(requests), requests });
     }
   }
-  /** Until the server has only looked at the logs for longer than a batch takes. Returns the requests meanwhile. */
-  async function untilOutputsRest(): Promise<Record<string, number>> {
-    const all: Record<string, number> = {};
-    for (let isBusy = true; isBusy;) {
-      await sleep(15_000);
-      const requests = Object.entries(counter.take());
-      isBusy = requests.some(([name]) => !name.startsWith('LIST'));
-      for (const [name, count] of isBusy ? requests : []) all[name] = (all[name] ?? 0) + count;
+  /** Uploads one more, and waits until the server has written it to both outputs. Returns all requests meanwhile. */
+  async function uploadToOutputs(number: number): Promise<Record<string, number>> {
+    counter.take();
+    const [id = ''] = await upload([await fileOf(number)]);
+    accepted.push(id);
+    const index = new Meilisearch({ host: search.url, apiKey: meilisearchKey }).index('minutebook-items');
+    async function check(): Promise<void> {
+      await index.getDocument(searchId(id, 'i1'));
+      const { minutebook } = (await json(await client.getObject(datasetBucket, 'datapackage.json'))) as DataPackage;
+      assert.equal(minutebook.counts.meetings, number + 1);
     }
-    return all;
+    await pRetry(check, { retries: 300, minTimeout: 1_000, factor: 1 });
+    // Each output then saves its result.
+    await sleep(5_000);
+    return counter.take();
   }
 
-  const files = await Array.fromAsync({ length: size }, (_, number) => fileOf(number));
+  const files = await Array.fromAsync({ length: Math.min(size, Number(values.uploads)) }, (_, at) => fileOf(at));
+  const openStore = (): Promise<Store> => openS3Store(address, s3.service, { create: true });
+  const invented = files.length < size ? await storeInvented(await openStore(), size - files.length) : [];
   const start = performance.now();
   const accepted = await uploadWithCrashes(commands, files);
   const [cpuSeconds, requests, seconds] = [cpu(), counter.take(), (performance.now() - start) / 1000];
-  report(`${size} documents`, { seconds, cpuSeconds, requestsPerDocument: sum(requests) / size, requests });
+  report(`${size} documents`, { seconds, cpuSeconds, requestsPerUpload: sum(requests) / files.length, requests });
   await write('first', '--no-remember');
 
   const before = sum(cpu());
@@ -172,16 +183,16 @@ async function measure(size: number): Promise<void> {
   await write('one more', '--no-remember');
 
   await write('unchanged');
-  await untilOutputsRest();
-  accepted.push(...(await upload([await fileOf(size + 1)])));
-  const followed = await untilOutputsRest();
+  // The server's first run lists everything.
+  await uploadToOutputs(size + 1);
+  await sleep(10_000);
+  const followed = await uploadToOutputs(size + 2);
   report('one more document, with the outputs of the server', { allRequests: sum(followed), requests: followed });
-  const { minutebook } = (await json(await client.getObject(datasetBucket, 'datapackage.json'))) as DataPackage;
-  assert.equal(minutebook.counts.meetings, size + 2);
 
-  assert.equal(accepted.length, size + 2);
-  await checkNothingLost(accepted, await openS3Store(address, s3.service, { create: false }), search.url);
+  assert.equal(accepted.length, files.length + 3);
+  await checkNothingLost([...accepted, ...invented], await openStore(), search.url);
   report('nothing was lost', { peakMegabytes: commands.peakMegabytes, loadAverage: os.loadavg() });
+  if (invented.length > 0) return;
   const local = await importLocally(commands, files, folder);
   const peakMegabytes = commands.peakMegabytes.import;
   report('local import', { cpuSeconds: local, peakMegabytes, clusterRatio: sum(cpuSeconds) / local });
