@@ -1,4 +1,4 @@
-// What other programs get from a server on MinIO: the README's example, the bucket alone, and failures in the feed.
+// What other programs get from a server on MinIO: the manual's example, the bucket alone, and failures in the feed.
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -14,10 +14,10 @@ import { openSite, type Site } from './site.ts';
 
 const store = 's3://minutes/town';
 
-/** Runs the README's example on a file, and returns the JSON that it prints. */
+/** Runs the manual's example on a file, and returns the JSON that it prints. */
 async function runExample(site: Site, file: Uint8Array) {
-  const readme = fs.readFileSync(path.join(import.meta.dirname, '../../../README.md'), 'utf8');
-  const [, example = ''] = /`upload\.mjs`:\s+```js\n(.*?)\n```/s.exec(readme) ?? [];
+  const page = fs.readFileSync(path.join(import.meta.dirname, '../../../docs/operating.md'), 'utf8');
+  const [, example = ''] = /`upload\.mjs`:\s+```js\n(.*?)\n```/s.exec(page) ?? [];
   expect(example.split('\n')).toHaveLength(10);
   const cwd = newFolder();
   fs.writeFileSync(path.join(cwd, 'upload.mjs'), example.replace('http://127.0.0.1:8080', site.url));
