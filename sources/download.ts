@@ -7,6 +7,7 @@ import { headBytes, imageFormat, importedExtension, isWordName } from '#pipeline
 import { headOf } from '#pipeline/readers/formats/formats.ts';
 import { portalPage } from '#pipeline/readers/formats/messages.ts';
 import { wordFormatOf } from '#pipeline/readers/formats/office/word-format.ts';
+import { earlierDigestOf } from './earlier/made-documents.ts';
 import { type Download, isOld, keyOf, type Validators } from './earlier-downloads.ts';
 import type { WebEntry } from './source.ts';
 import { fileNameOf, withoutSecrets } from './web/address.ts';
@@ -70,7 +71,7 @@ export async function download(
   if (content) {
     const { text, extension } = await content();
     const words = page?.digest ?? hash('sha256', text);
-    if (words === before?.validators.words) return null;
+    if ([words, earlierDigestOf(text)].includes(before?.validators.words ?? '')) return null;
     await writeFile(file, text, { flag: 'wx' });
     return { name: `${nameOf(document, page?.title ?? '')}.${extension}`, validators: { words } };
   }

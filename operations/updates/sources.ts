@@ -61,14 +61,15 @@ export async function filesOfSources(store: Store, sources: readonly Place[]): P
   return files;
 }
 
-/** Without an address that has given nothing, which may be mistyped. */
-export function sourcesIn(options: ImportOptions, { report, sources: found }: CompletedRun): NewPlace[] {
+/** Without an address that has given nothing, which may be mistyped. A `known` one loses its permission all the same. */
+export function sourcesIn(options: ImportOptions, run: CompletedRun, known: readonly Place[]): NewPlace[] {
+  const { report, sources: found } = run;
   const { paths, metadata, profiles, forceProfile, modelParameters } = options;
   // A list with a gap still gives documents.
   const hasDownloads = found.some((each) => isWebAddress(each.path));
   const failed = new Set(
     report.failedDownloads?.flatMap(({ address, isGap }) => (hasDownloads && isGap ? [] : address)),
-  );
+  ).difference(new Set(known.flatMap(({ place, options }) => (options.withPermission ? place : []))));
   const sendsNothing = options.model === undefined || options.dryRun;
   const omitted = [...notKept, ...(sendsNothing ? Object.keys(modelOptions.shape) : [])];
   const kept = Object.entries({

@@ -13,7 +13,7 @@ import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { Place, PlaceResult } from '#schemas/updates.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import { attemptOf } from './attempt.ts';
-import { digestOf, rememberPlace, requireNoSiteAt } from './places.ts';
+import { digestOf, readPlaces, rememberPlace, requireNoSiteAt } from './places.ts';
 import { saveResult } from './results.ts';
 import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
 import { type Stamp, stampOf, stillCopying } from './stamps.ts';
@@ -133,9 +133,12 @@ export class SourceTracker implements AsyncDisposable {
       run.outcomes.every(isKnown)
     )
       await store.delete(keys.run(run.runId));
+    const known = !this.#repeated && run.report.failedDownloads?.length ? (await readPlaces(store)).places : [];
     const places = this.#repeated
       ? [this.#repeated]
-      : await Array.fromAsync(sourcesIn(this.#options, run), (each) => rememberPlace(store, { ...each, answer }));
+      : await Array.fromAsync(sourcesIn(this.#options, run, known), (each) =>
+          rememberPlace(store, { ...each, answer }),
+        );
     const isAlone = paths.length === 1;
     if (run.stop === null && !signal.aborted)
       for (const { kind, place } of places.filter((each) => each !== undefined))

@@ -85,6 +85,8 @@ async function filesOf(own: Event, session: Session): Promise<SystemFile[]> {
     // A page that still links other files has lost this one. One that links none may be an error page.
     else if (held && (isHidden || found?.some(({ pathname }) => /View\.ashx$/i.test(pathname))))
       files.push({ ...facts, url: held, isHidden: true });
+    else if (page && held === byPage && found)
+      session.doubt(page, 'The page of this meeting no longer links any file.');
   }
   return files;
 }

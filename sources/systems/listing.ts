@@ -26,11 +26,11 @@ export async function listSystem(
       const { hidden = [], open = [] } = Object.groupBy(meeting.files, ({ isHidden }) =>
         meeting.isHidden || isHidden ? 'hidden' : 'open',
       );
-      // An item's file may be anybody's.
-      for (const file of open) if (!file.isOfItem) session.own(file.url);
       for (const file of hidden) withdrawn.add(addressOf(file));
       // A joint meeting is listed under each of its bodies, and a report under each meeting that treats it.
       for (const entry of entriesOf({ ...meeting, files: open })) {
+        // An attachment may be anybody's.
+        if (entry.kind !== 'attachment') session.own(entry.url);
         if (!entries.has(entry.address) || entry.kind === 'minutes') entries.set(entry.address, entry);
         if (entry.kind === 'minutes' && isWanted(entry, context)) wanted.add(entry.address);
       }

@@ -49,7 +49,9 @@ interface MeetingPage extends Pick<Listed, 'body' | 'day'> {
 export async function readMeetingPage(address: URL, session: Session): Promise<MeetingPage> {
   const { title, heading, links } = await session.page(address);
   const [, body = '', when = ''] = /\bfor (.{1,200}) on (\w{3,6}day\b.{0,40})/.exec(title) ?? [];
-  const files = links.flatMap(({ url, text }) => {
+  // The link above its files is "Cabinet - Thursday 4 December 2025 7:30 pm, CANCELLED".
+  const isCancelled = links.some(({ text }) => text.endsWith(', CANCELLED'));
+  const files = (isCancelled ? [] : links).flatMap(({ url, text }) => {
     const [, owner] = /\/documents\/([a-z])\d{1,10}\//i.exec(url) ?? [];
     const name = text.replace(/(?: ?, item \S{1,20})? ?\w{3,4} [\d.]{1,6} [KM]B$/, '');
     const isOfItem = owner !== 'g';
@@ -66,7 +68,7 @@ export async function readMeetingPage(address: URL, session: Session): Promise<M
   return {
     body,
     day: dayIn(when),
-    hasMinutes: !!printed || /minutes/i.test(heading),
+    hasMinutes: !!printed || (!isCancelled && /minutes/i.test(heading)),
     printed: printed && { url: printed.url, isDraft },
     papers: files.flatMap((file) =>
       file.isOfItem || typeOf(file) === '0' ? { ...file, kind: file.isOfItem ? 'attachment' : 'agenda' } : [],
@@ -119,6 +121,7 @@ export async function* meetingsOnPages({ root, bodyId, meetingId }: Location, se
     if (!bodyId || !(error instanceof DownloadError)) throw error;
   });
   session.isRecognised = !!bodies;
+  if (!bodyId) session.doubt(root, 'Its web service is closed, and its pages list no committees that have expired.');
   for (const id of bodyId ? [bodyId] : (bodies?.keys() ?? []))
     yield* meetingsOf(root, id, bodies?.get(id) ?? '', session);
 }

@@ -67,8 +67,10 @@ function detailsOf(meeting: StandInMeeting, origin: string) {
 function pageOf({ id, body, day, status, isPrinted, isPublished = true }: StandInMeeting) {
   const link = (path: string, text: string) => `<a href="documents/${path}">${text} <span>PDF 99 KB</span></a>`;
   const title = `<title>Agenda for ${body} on ${written(day, 'full')}, 7.00 pm - Modern Council</title>`;
-  if (status) return `${title}<h1>Meeting</h1>`;
-  return `${title}<h1>Agenda${isPublished ? ' and minutes' : ''}</h1>${link(`g${id}/Agenda frontsheet.pdf?T=0`, 'Agenda frontsheet')}
+  const agenda = link(`g${id}/Agenda frontsheet.pdf?T=0`, 'Agenda frontsheet');
+  if (status)
+    return `${title}<h1>Meeting</h1><h2><a href="ieListMeetings.aspx">${body}, ${status.toUpperCase()}</a></h2>${agenda}`;
+  return `${title}<h1>Agenda${isPublished ? ' and minutes' : ''}</h1>${agenda}
     ${link(`s${id}/Minutes of Previous Meeting.pdf`, 'Minutes')}
     ${isPrinted && isPublished ? link(`g${id}/Printed minutes.pdf?T=1`, 'Printed minutes') : ''}`;
 }

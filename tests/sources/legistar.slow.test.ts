@@ -2,6 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { legistar } from '#sources/systems/legistar.ts';
 
+import { everyText } from '../exports/site/publishing.ts';
+import { clerkIn } from '../operations/updates/clerk.ts';
+import { plainPdf } from '../servers/firstagenda.ts';
 import { startMock } from '../servers/mock.ts';
 import { list, listAt, quick, serve } from './systems.ts';
 
@@ -91,11 +94,35 @@ describe('Legistar', () => {
       '/MeetingDetail.aspx': () => `<p>Details</p>${detail(1, ...kinds)}`,
     });
     const page = `${url}/MeetingDetail.aspx?LEGID=1`;
-    const { entries, withdrawn } = await list(`${url}/v1/elm/events`, { isFile: (address) => address === page });
+    const { entries, withdrawn, isComplete } = await list(`${url}/v1/elm/events`, { isFile: (each) => each === page });
+    expect(isComplete).toBe(state !== 'unknown');
     expect([entries.map(({ address }) => address), withdrawn?.includes(page)]).toEqual([
       state === 'listed' ? [page] : [],
       state === 'withdrawn',
     ]);
+  });
+
+  it('downloads from its page the minutes that are published later, and keeps them through an error page', async () => {
+    const day = new Date(Date.now() - 9 * 86_400_000).toISOString();
+    let page = detail(2, 'A');
+    const { url } = await startMock(({ url: { pathname, origin } }) => {
+      const events = [event(origin, 1), event(origin, 2, { EventMinutesFile: null, EventDate: day })];
+      const thing = pathname === '/View.ashx' ? 'weir' : 'pond';
+      if (pathname === '/v1/elm/events') return { body: events };
+      if (pathname === '/MeetingDetail.aspx')
+        return { body: `<html>${page}`, headers: { 'content-type': 'text/html' } };
+      if (!/^\/(?:View\.ashx|m1\.pdf)$/.test(pathname)) return { status: 404 };
+      return { body: plainPdf(['Minutes', `1. The ${thing}`, `RESOLVED that the ${thing} be dredged.`]) };
+    });
+    const { must, update, at } = clerkIn();
+    await must('import', `${url}/v1/elm/events`, '--already-public');
+    await must('publish', '--out', 'site', '--no-pdf');
+    const hasWeir = () => everyText(at('site')).includes('weir');
+    expect(hasWeir()).toBe(false);
+    page = detail(2, 'A', 'M');
+    expect([(await update()).code, hasWeir()]).toEqual([0, true]);
+    page = '<p>Invalid parameters!</p>';
+    expect([(await update()).code, hasWeir()]).toEqual([8, true]);
   });
 
   it('has one gap for pages that fail, and still lists the files of the API', async () => {

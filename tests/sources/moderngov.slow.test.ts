@@ -70,7 +70,12 @@ it.each([404, 403, 500])(
   async (status) => {
     const { url } = await startModernGov(meetings(), { [`${service}/GetCommittees`]: status });
     const { rows, gaps } = await list(`${url}/mgListCommittees.aspx`);
-    expect([rows, gaps]).toMatchObject([[may, march], [{ address: `${url}/ieListDocuments.aspx?CId=2&MId=4` }]]);
+    expect([rows, gaps]).toMatchObject([
+      [may, march],
+      [{ message: expect.stringContaining('expired') }, { address: `${url}/ieListDocuments.aspx?CId=2&MId=4` }],
+    ]);
+    const cancelled = await list(`${url}/ieListDocuments.aspx?CId=1&MId=2`, { papers: true });
+    expect(cancelled.rows).toEqual([]);
     expect((await list(`${url}/ieListDocuments.aspx?CId=1&MId=3`)).rows).toEqual([march]);
   },
 );

@@ -69,6 +69,17 @@ it('keeps a permission for one source, although another has the same hosts', asy
   expect(files.asked()).toEqual(['/oak0.pdf']);
 });
 
+it('ends a permission with an import that lacks it, although that gets nothing', async () => {
+  const files = await startFileHost();
+  const { elm } = await startClients(files.url, 1);
+  const { run, must, update } = clerkIn();
+  await must('import', elm, '--with-permission', '--already-public');
+  files.asked();
+  expect((await run('import', elm)).code).toBe(2);
+  expect(await must('sources')).toMatch(/^(?!.*owner's permission, so).*already public/s);
+  expect([(await update()).code !== 0, files.asked()]).toEqual([true, []]);
+});
+
 it('covers neither a site nor a portal that the page links to', async () => {
   const files = await startFileHost();
   const { elm } = await startClients(files.url, 1);
@@ -85,13 +96,20 @@ it('covers neither a site nor a portal that the page links to', async () => {
   ]);
 });
 
-it("does not cover the host of an item's file that an agenda system names", async () => {
+it('does not cover the host of an attachment that an agenda system names', async () => {
   const files = await startFileHost();
   const type = 'https://schema.oparl.org/1.1/';
   const auxiliaryFile = { id: '1', name: 'Erlass', accessUrl: `${files.url}/1.pdf` };
   const { url } = await serve({
     '/oparl/body/1': ({ origin }) => ({ type: `${type}Body`, name: 'Ulmenau', meeting: `${origin}/meetings` }),
-    '/meetings': () => [{ type: `${type}Meeting`, start: '2024-03-11', agendaItem: [{ auxiliaryFile }] }],
+    '/meetings': () => [
+      { type: `${type}Meeting`, start: '2024-03-11', agendaItem: [{ auxiliaryFile }] },
+      {
+        type: `${type}Meeting`,
+        start: '2024-04-11',
+        auxiliaryFile: { ...auxiliaryFile, accessUrl: `${files.url}/2.pdf` },
+      },
+    ],
   });
   const found = await list(`${url}/oparl/body/1`, { papers: true, withPermission: true });
   expect([found.rows, found.codes]).toEqual([[], ['forbidden_by_robots']]);
