@@ -8,6 +8,7 @@ export const meetingVersions = z.strictObject({
     .array(z.strictObject({ id: z.string(), path: z.string(), arrived: z.string().nullable(), items: z.int() }))
     .describe('only the last one counts'),
   isUnordered: z.literal(true).optional().describe('nothing tells which is the last, so none is public'),
+  isTakenDown: z.literal(true).optional().describe('its publisher no longer shows the last, so it needs approval'),
   apart: z
     .array(z.strictObject({ id: z.string(), path: z.string() }))
     .describe('the documents of which a person has said that they are another meeting'),

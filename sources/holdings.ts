@@ -28,6 +28,8 @@ interface Place {
   /** `other`: the address has since given other files, whose ids are `followers`. Undefined if nobody can tell. */
   readonly reply: Exclude<Reply, 'refusal'> | 'other' | undefined;
   readonly followers: readonly string[];
+  /** The files that it gave just before. */
+  readonly forerunners: readonly string[];
   /** It has made way for a file that the address had given before it, so it was a mistake. */
   readonly isRevoked: boolean;
   /** Undefined if the part of the list that would have it was not read. */
@@ -46,11 +48,13 @@ export interface HeldFile {
 
 export type Sighting = 'shown' | 'gone' | 'unknown';
 
-/** `isReused` tells whether one of the files that have followed it at an address is its body's next meeting. */
-export function sightingOf({ places }: HeldFile, isReused: (followers: readonly string[]) => boolean): Sighting {
+export type Neighbours = Pick<Place, 'followers' | 'forerunners'>;
+
+/** `isReused` tells whether an address has gone on to its body's next meeting. */
+export function sightingOf({ places }: HeldFile, isReused: (place: Neighbours) => boolean): Sighting {
   if (places.some(({ reply }) => reply === 'file')) return 'shown';
   if (places.some(({ reply }) => reply === undefined)) return 'unknown';
-  return places.every(({ followers, isRevoked }) => !isRevoked && isReused(followers)) ? 'shown' : 'gone';
+  return places.every((place) => !place.isRevoked && isReused(place)) ? 'shown' : 'gone';
 }
 
 /** Its maps and sets go by the keys of addresses. */
@@ -155,13 +159,16 @@ export class Holdings {
       return Array.from(turns, ([id, { file, at }]) => {
         const next = history[at + 1];
         const later = next ? [...next, ...files].map((each) => each.id) : [];
-        const followers = [...new Set(later).difference(new Set(history[at]?.map((each) => each.id)))];
+        const beside = new Set(history[at]?.map((each) => each.id));
+        const followers = [...new Set(later).difference(beside)];
         // What has followed it may have been removed from the archive, and then nobody knows what that was.
         const reply = next ? (later.length > 0 ? 'other' : undefined) : own;
         const first = history.findIndex((turn) => turn.some((each) => each.id === id));
         const before = new Set(history.slice(0, first).flatMap((turn) => turn.map((each) => each.id)));
         const isRevoked = !!next?.some((each) => before.has(each.id) && followers.includes(each.id));
-        const place: Place = { reply, followers, isRevoked, isLinked: this.#links.get(key), needsLink: !!listed };
+        const forerunners = (history[at - 1] ?? []).map((each) => each.id).filter((each) => !beside.has(each));
+        const links = { isLinked: this.#links.get(key), needsLink: !!listed };
+        const place: Place = { reply, followers, forerunners, isRevoked, ...links };
         return { id, path: file.relative, place };
       });
     });

@@ -1,5 +1,7 @@
 // Lists the versions of a meeting, and stores a person's changes to that list.
 import type { DatabaseSync } from 'node:sqlite';
+import { textOrNull } from '#catalogue/links/values.ts';
+import { takenDownIds } from '#catalogue/protection/taken-down.ts';
 import { withOrder, withoutApart, withTakenOut } from '#catalogue/versions/changes.ts';
 import { earlierVersions, lostItems, unorderedVersions } from '#catalogue/versions/lists.ts';
 import { byPrecedence } from '#catalogue/versions/order.ts';
@@ -8,6 +10,7 @@ import { changeVersions, existingIn, idsIn, readVersions } from '#catalogue/vers
 import { arrivalOf, storedVersionsIn } from '#catalogue/versions/tables.ts';
 import { afterSaving } from '#pipeline/store/edits/after-saving.ts';
 import { noteEditOfMany } from '#pipeline/store/edits/recent.ts';
+import { markAsCounting } from '#pipeline/store/edits/take-downs.ts';
 import { findDocument } from '#pipeline/store/records/repository.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type MeetingVersions, versionRequest } from '#schemas/versions.ts';
@@ -45,6 +48,7 @@ export const editVersions = defineTask({
       await changeVersions(store, (stored) => withTakenOut(stored, id, exists));
     }
     await afterSaving(applyLists(context));
+    await afterSaving(noteCounting(context, [...ids, ...before.versions.map((version) => version.id)]));
     return afterSaving(versionsOf(context, id));
   },
 });
@@ -54,6 +58,13 @@ async function applyLists({ store, catalogue, protectAll }: TaskContext): Promis
   await noteEditOfMany(store);
   await catalogue.linksEdited();
   await protectAll(null);
+}
+
+/** One that its publisher had overwritten may count now, and is still not public. */
+async function noteCounting({ store, catalogue }: TaskContext, ids: readonly string[]): Promise<void> {
+  const sql = 'SELECT file_id FROM documents JOIN meetings USING (id) WHERE id = ? AND preferred';
+  const rows = await catalogue.read(false, (db) => ids.flatMap((id) => db.prepare(sql).all(id)));
+  await markAsCounting(store, new Set(rows.map((row) => String(row.file_id))));
 }
 
 async function join(context: TaskContext, one: MeetingVersions, other: MeetingVersions): Promise<void> {
@@ -81,7 +92,7 @@ async function idOf({ store }: TaskContext, prefix: string): Promise<string> {
 }
 
 async function versionsOf(context: TaskContext, id: string): Promise<MeetingVersions> {
-  const { last, own, ...list } = await context.catalogue.read(false, (db) => {
+  const { last, own, stored, ...list } = await context.catalogue.read(false, (db) => {
     const all = earlierVersions(db);
     const last = all.find((each) => each.id === id)?.successor ?? id;
     const own = all.filter(({ successor }) => successor === last);
@@ -91,9 +102,13 @@ async function versionsOf(context: TaskContext, id: string): Promise<MeetingVers
     const others = told.flat().map((other) => all.find((each) => each.id === other)?.successor ?? other);
     const apart = describe(db, [...new Set(others).difference(new Set(inOrder))]).map(({ id, path }) => ({ id, path }));
     const isUnordered = unorderedVersions(db).some((each) => each.id === last) || undefined;
-    return { last, own, versions: describe(db, inOrder), isUnordered, apart, ...(lost && { lostItems: lost }) };
+    const row = db.prepare('SELECT file_id, version FROM documents WHERE id = ?').get(last);
+    const stored = { file: String(row?.file_id), version: textOrNull(row?.version) };
+    const versions = describe(db, inOrder);
+    return { last, own, stored, versions, isUnordered, apart, ...(lost && { lostItems: lost }) };
   });
-  return { id, ...list, lostCorrections: (await lostCorrectionsOf(context, own)).get(last) ?? [] };
+  const isTakenDown = (await takenDownIds(context.store, { [last]: stored })).length > 0 || undefined;
+  return { id, ...list, isTakenDown, lostCorrections: (await lostCorrectionsOf(context, own)).get(last) ?? [] };
 }
 
 function describe(db: DatabaseSync, ids: readonly string[]): MeetingVersions['versions'] {

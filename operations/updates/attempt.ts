@@ -103,7 +103,10 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
     ...(report.restored ?? []).map(({ id, path, counts }) => ({
       code: 'restored',
       ...(counts
-        ? { message: 'Its publisher shows this version instead of the last one, so it counts now.' }
+        ? {
+            message: 'Its publisher shows this earlier version instead of the last one, so it counts now.',
+            advice: `To see both, run \`minutebook versions ${id.slice(0, 12)}\`.`,
+          }
         : {
             message: 'An earlier version is back in its place, but the later one still counts.',
             advice: `To let it count, run \`minutebook versions order ${id.slice(0, 12)}\`.`,
@@ -120,7 +123,7 @@ export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Atte
     ...(report.gone ?? []).map(({ id, path, state }) => ({
       ...(state ? losses[state] : gone),
       ...(state === 'taken-down' && {
-        advice: `To publish it again, run \`minutebook corrections clear ${id.slice(0, 12)}\`.`,
+        advice: `Its address may have another document now, so read it first: \`minutebook show ${id.slice(0, 12)}\`. To publish it again, run \`minutebook corrections clear ${id.slice(0, 12)}\`.`,
       }),
       path,
       document: id,

@@ -5,6 +5,7 @@ import { covers, readFileName } from '#catalogue/links/dates/file-names.ts';
 import { mayBeOneName } from '#catalogue/versions/comparison.ts';
 import { type EarlierVersion, earlierVersions, unorderedVersions } from '#catalogue/versions/lists.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
+import type { Neighbours } from '#sources/holdings.ts';
 import type { TaskContext } from '../archive/context.ts';
 
 interface Meeting {
@@ -28,8 +29,8 @@ export interface HeldMeetings {
   isOutdone(file: string): boolean;
   /** Of a file that is marked as taken down: a person has approved it since. */
   isApproved(file: string): boolean;
-  /** One of the `followers` has a later meeting of its body. */
-  isFollowed(file: string, followers: readonly string[]): boolean;
+  /** One of the `followers` has a later meeting of its body. If a forerunner has one, it was uploaded by mistake. */
+  isFollowed(file: string, place: Neighbours): boolean;
 }
 
 const readMeetings = (db: DatabaseSync): Meeting[] =>
@@ -61,11 +62,12 @@ export async function readHeldMeetings({ catalogue, protectAll }: TaskContext): 
     isReplaced: (file) => !!documents.get(file)?.every(({ successor }) => successor),
     isOutdone: (file) => !!meetings.get(file)?.every(({ preferred }) => !preferred),
     isApproved: (file) => !!documents.get(file)?.every(({ isTakenDown }) => !isTakenDown),
-    isFollowed(file, followers) {
+    isFollowed(file, { followers, forerunners }) {
       // Without the catalogue nobody can tell, and the next update looks again.
       if (!found) return followers.length > 0;
       const last = meetings.get(file)?.at(-1);
-      return !!last && followers.some((id) => meetings.get(id)?.some((next) => isNextMeeting(last, next)));
+      const isLater = (id: string): boolean => !!last && !!meetings.get(id)?.some((next) => isNextMeeting(last, next));
+      return followers.some(isLater) && !forerunners.some(isLater);
     },
   };
 }
@@ -78,6 +80,7 @@ function isNextMeeting({ date, path, language, kind, bodyId, body }: Meeting, ne
   const named = readFileName(path, language).readings.filter(({ month }) => month !== undefined);
   const isNamed = (day: string): boolean => named.some((reading) => covers(reading, day));
   if (isNamed(next.date) && !isNamed(date)) return false;
-  const hasOtherId = bodyId !== null && next.bodyId !== null && bodyId !== next.bodyId;
-  return !hasOtherId && (body === null || next.body === null || mayBeOneName(body, next.body));
+  if (bodyId !== null && next.bodyId !== null && bodyId !== next.bodyId) return false;
+  // A club may never print a body. If only one of the two has none, nothing shows that it is the same.
+  return body === null || next.body === null ? bodyId === next.bodyId : mayBeOneName(body, next.body);
 }

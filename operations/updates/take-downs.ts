@@ -56,7 +56,7 @@ async function lossesOf(context: TaskContext, address: string, files: HeldFile[]
   if (open.length + back.size === 0 && !files.some(({ isPutBack }) => isPutBack)) return { gone };
 
   const held = await readHeldMeetings(context);
-  const lost = absent.filter((file) => sightingOf(file, (next) => held.isFollowed(file.id, next)) === 'gone');
+  const lost = absent.filter((file) => sightingOf(file, (place) => held.isFollowed(file.id, place)) === 'gone');
   // A draft often goes when its minutes come, and an agenda gives them its address.
   const counts = (file: HeldFile): boolean =>
     !held.isReplaced(file.id) && !(isOverwritten(file) && held.isOutdone(file.id));

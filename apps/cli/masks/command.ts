@@ -132,7 +132,7 @@ async function update(
   if (change === 'addMask') await reportInheritance(archive);
   for (const each of updates) showLostApprovals(each.lostApprovals);
   const failed = updates.flatMap((each) => each.failed);
-  const lines = updates.map((each) => oneLine(`${each.mask.quote} ${describe(each)}`).trim());
+  const lines = updates.map((each) => `${oneLine(each.mask.quote)} ${describe(each)}`.trim());
   if (settings.json) printJson(updates);
   else if (failed.length === 0) print(lines.length > 0 ? [...lines, publishedCopies].join('\n') : 'Nothing to do.');
   if (failed.length > 0)

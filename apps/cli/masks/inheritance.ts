@@ -53,7 +53,7 @@ export function inheritanceLines({ id, name, added: all, ofFile, hasLapsed }: In
   if (approvals.length > 0)
     lines.push(
       hasLapsed
-        ? `${pc.yellow('warning')} The approval of an earlier version has lapsed for ${document}, because its words have changed. To see and approve them, run \`minutebook corrections clear ${short}\`.`
+        ? `${pc.yellow('warning')} The approval of an earlier version has lapsed for ${document}, because its words have changed. See them with \`minutebook corrections preview ${short}\`, and approve them with \`minutebook corrections clear ${short}\`.`
         : `${document} has the approval of an earlier version, whose public words are the same.`,
     );
   if (all.some(isAttachmentHold))

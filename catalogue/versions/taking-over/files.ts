@@ -9,7 +9,7 @@ import type { CheckedDocument } from '#pipeline/public/protected-store.ts';
 import { automaticAuthor } from '#pipeline/stages/edits/added-corrections.ts';
 import { restrictionOf } from '#pipeline/stages/edits/metadata/combination.ts';
 import { nextInput } from '#pipeline/stages/edits/metadata/supply.ts';
-import { answerHistory, changeAnswer } from '#pipeline/store/edits/publication-answers.ts';
+import { answerHistory, changeAnswer, inForce, readSignature } from '#pipeline/store/edits/publication-answers.ts';
 import { noteEdit } from '#pipeline/store/edits/recent.ts';
 import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
@@ -90,7 +90,17 @@ async function isWithdrawn(store: Store, id: string, document: CheckedDocument):
   return !isCleared(meeting.record) && (wasPublic || approvals.at(-1)?.undone === true);
 }
 
-/** The answer of its import does not publish again what a person has withdrawn. A later answer does. */
+/** True if a person has changed the answer of its import, other than by opening its folder or body. */
+async function hasOwnAnswer(store: Store, file: string): Promise<boolean> {
+  const history = await answerHistory(store, file);
+  const imported = history[0] === 'none' ? 2 : 1;
+  const openings = inForce(history).filter(({ number, change }) => number > imported && change !== 'needs-approval');
+  const signatures = await Array.fromAsync(openings, (given) => readSignature(store, file, given));
+  const isWide = openings.length > 0 && signatures.every(({ scope }) => scope === 'folder' || scope === 'body');
+  return history.length > imported && !isWide;
+}
+
+/** What a person has withdrawn is published again only by an answer for the new version itself. */
 export async function takeOverWithdrawal(
   store: Store,
   target: CheckedDocument,
@@ -99,8 +109,7 @@ export async function takeOverWithdrawal(
   if (target.answer === undefined || target.answer === 'needs-approval') return false;
   for (const [id, source] of predecessors) {
     if (source.answer === target.answer || !(await isWithdrawn(store, id, source))) continue;
-    const history = await answerHistory(store, target.file);
-    if (history.length > (history[0] === 'none' ? 2 : 1)) return false;
+    if (await hasOwnAnswer(store, target.file)) return false;
     await changeAnswer(store, target.file, 'needs-approval', automaticAuthor);
     await noteEdit(store, target.file);
     return true;

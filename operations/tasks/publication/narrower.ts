@@ -2,7 +2,14 @@
 import PQueue from 'p-queue';
 import { readProtected } from '#catalogue/protection/meeting.ts';
 import { approvalsIn } from '#catalogue/versions/taking-over/corrections.ts';
-import { around, contains, isStricter, isSubfolder, strictestOf } from '#operations/updates/answers/nesting.ts';
+import {
+  around,
+  contains,
+  isStricter,
+  isSubfolder,
+  sitesOf,
+  strictestOf,
+} from '#operations/updates/answers/nesting.ts';
 import { meaningsOf } from '#operations/updates/answers/restrict.ts';
 import { readSources } from '#operations/updates/places.ts';
 import { filesOfSources } from '#operations/updates/sources.ts';
@@ -65,6 +72,8 @@ export async function narrowerRestrictions(store: Store, opening: Opening): Prom
   const { sources } = await readSources(store);
   const restricting = sources.filter((each) => (each.answer || isSubfolder(each)) && isStricter(each.answer, answer));
   const paths = Map.groupBy(await filesOfSources(store, sources), ({ id }) => id);
+  const sourceOf = (file: string): Place | undefined =>
+    paths.get(file)?.flatMap(({ path }) => [...around(sources, path), ...sitesOf(sources, path)])[0];
   const left = new Map<string, Place | undefined>();
   const free = new Set<string>();
   for (const [named, selection] of places.size > 0 ? places : [[undefined, { files, isFile: false }] as const]) {
@@ -74,13 +83,14 @@ export async function narrowerRestrictions(store: Store, opening: Opening): Prom
       (isSubfolder(source) || around(sources, source.place).length > 1);
     const selected = selection.files.intersection(files);
     const partial = partialRestrictions([...selected].flatMap((file) => momentsOf(steps.get(file) ?? [])));
+    const stricter = importedStricter(selected, steps, sourceOf);
     for (const file of selected.intersection(opened)) {
       const own = steps.get(file) ?? [];
       const { since, isOwn, isUnexplained } = restrictionOf(own, opening, unapproved.has(file));
       const wasPartial = ({ request, answers }: Moment): boolean =>
         answers.length > since &&
         !!partial.get(request)?.[isUnexplained ? 'lackedThen' : 'neverHad'].includes(answers.at(-1) ?? 'none');
-      const isPartial = !isForBody && momentsOf(own).some(wasPartial);
+      const isPartial = !isForBody && (momentsOf(own).some(wasPartial) || (since === 0 && stricter.has(file)));
       const outer = (paths.get(file) ?? []).flatMap(({ path }) => around(restricting, path));
       const source = outer.find(isInside) ?? (isPartial && !folders && !isUnexplained ? outer[0] : undefined);
       if (selection.isFile || !(isOwn || source || isPartial)) free.add(file);
@@ -96,6 +106,23 @@ const lackedBy = (answers: readonly (readonly GivenAnswer[])[]): GivenAnswer[] =
   (['by-wording', 'needs-approval'] as const).filter((strict) =>
     answers.some((all) => isStricter(strict, strictestOf(...all))),
   );
+
+/** The files of the sources whose imports were stricter than those of others. A pause of all may hide that since. */
+function importedStricter(
+  files: ReadonlySet<string>,
+  steps: ReadonlyMap<string, readonly Step[]>,
+  sourceOf: (file: string) => Place | undefined,
+): Set<string> {
+  const importOf = (file: string): GivenAnswer[] =>
+    (steps.get(file) ?? []).slice(0, 1).flatMap(({ request, change }) => (request ? [] : change));
+  const lacked = new Set(lackedBy(Array.from(files, importOf)));
+  return new Set(
+    [...Map.groupBy(files, sourceOf).values()].flatMap((own) => {
+      const onlyHere = lacked.difference(new Set(lackedBy(own.map(importOf))));
+      return own.filter((file) => importOf(file).some((answer) => onlyHere.has(answer)));
+    }),
+  );
+}
 
 /** The last is that of the opening itself. */
 const momentsOf = (steps: readonly Step[]): Moment[] =>

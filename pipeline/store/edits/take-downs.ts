@@ -35,6 +35,14 @@ export async function takeDown(store: Store, file: string, source: string, wasRe
   await noteEdit(store, file);
 }
 
+/** For earlier versions that count again. Updates then report them. */
+export async function markAsCounting(store: Store, files: ReadonlySet<string>): Promise<void> {
+  for (const { key } of (await readTakeDowns(store)).filter((mark) => files.has(mark.file) && mark.wasReplaced)) {
+    await store.putIfAbsent(key.replace('.earlier', ''), new Uint8Array());
+    await store.delete(key);
+  }
+}
+
 export async function endTakeDown(store: Store, { key, file }: TakeDown): Promise<void> {
   await store.delete(key);
   await noteEdit(store, file);

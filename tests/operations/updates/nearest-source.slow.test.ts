@@ -113,6 +113,25 @@ it('opens after a pause only what was open before it', async () => {
   expect(await current()).toEqual(['already-public', 'already-public']);
 });
 
+it('keeps a source restricted that came during a pause, but opens what an open source brought meanwhile', async () => {
+  await using desk = await openDesk();
+  const answer = (request: AnswerRequest) => desk.archive.run('answerPublication', request);
+  const open = await desk.save('web/1.pdf', meetings.december);
+  await desk.take(desk.at('web'), { alreadyPublic: true });
+  await answer({ all: true, answer: 'needs-approval' });
+  const closed = await desk.save('staffing/2.pdf', meetings.january);
+  const meanwhile = await desk.save('web/3.pdf', meetings.february);
+  for (const folder of ['staffing', 'web']) await desk.take(desk.at(folder), { needsApproval: true });
+  const current = () => Array.fromAsync([open, meanwhile, closed], async (id) => answerAfter(await desk.answersOf(id)));
+  for (const _ of ['resumed', 'repeated']) {
+    const { stillRestricted } = await answer({ all: true, answer: 'already-public' });
+    expect(stillRestricted).toEqual([{ place: desk.at('staffing'), files: [closed] }]);
+    expect(await current()).toEqual(['already-public', 'already-public', 'needs-approval']);
+  }
+  await answer({ paths: [desk.at('staffing')], answer: 'already-public' });
+  expect((await current()).at(-1)).toBe('already-public');
+});
+
 it('restricts every file that an address of a source has given', async () => {
   await using desk = await openDesk();
   const site = await startCouncilSite();

@@ -10,16 +10,16 @@ import { startCouncilSite } from '#tests/servers/council-site.ts';
 import { meilisearchKey, startMeilisearch } from '#tests/servers/meilisearch.ts';
 import { indexContent, searchEnvironment } from '#tests/servers/search.ts';
 import { openArchive } from '../../../index.ts';
-import { end, start } from '../../apps/command.ts';
+import { end, makePdf, start } from '../../apps/command.ts';
 import { startRelay } from '../../servers/relay.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn } from './clerk.ts';
-import { type Meeting, takeDowns, type Version } from './council.ts';
+import { agenda, councilMeetings, follow, type Meeting, takeDowns, type Version } from './council.ts';
 
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
 const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
 /** A sequence takes each kind of step that is possible, and amends minutes to make others so. */
-const maxSteps = 30;
+const maxSteps = 36;
 
 const counted = `SELECT m.id, a.payee = 'Ashby Ltd' AS fixed FROM meetings m JOIN items i ON i.meeting = m.id
   JOIN decisions d ON d.item = i.id JOIN amounts a ON a.decision = d.id WHERE m.preferred ORDER BY m.date`;
@@ -34,31 +34,13 @@ it.each(seeds)(
     const { at, root, must, run, update } = clerkIn(environment);
     const archive = await openArchive(at('minutes-store'));
     onTestFinished(() => archive.close());
-    const all = (
-      [
-        ['shelter', 'March', 'rafters', 'Quill', ''],
-        ['pond', 'April', 'newts', 'Zorblatt', ''],
-        ['clock', 'May', 'pinion', 'Wrenfield', 'Staffing Committee'],
-      ] as const
-    ).map(([subject, month, word, surname, committee], index): Meeting => {
-      const [day, resident] = [`10 ${month} 2024`, `Hester ${surname}`];
-      // With the council's members, a committee that meets only after it is taken for the council under a new name.
-      const members = committee && 'Cllr Nora Pell (Chair), Cllr Ivo Brandreth, Cllr Sunita Oakes';
-      const wording = { subject, day, resident, committee, members, sum: 1000 + index, kind: 'Draft minutes' };
-      return {
-        month,
-        word,
-        surname,
-        wording,
-        name: chance.pick(['latest', month]),
-        versions: [],
-        addresses: new Set(),
-      };
-    });
+    const all = councilMeetings(chance);
     /** What the council has at each of its addresses. */
     const served = new Map<string, Version>();
     /** All that each address has had, in the order in which it first came. */
     const given = new Map<string, Set<Version>>();
+    /** The addresses that have gone back from a later meeting of its body to their file. */
+    const mistaken = new Set<string>();
     const done: string[] = [];
     let [isRestricted, serial] = [false, 0];
     const delivered = () => all.filter(({ versions }) => versions.length > 0);
@@ -70,7 +52,10 @@ it.each(seeds)(
     function serve(name: string, version: Version, bytes = version.bytes): void {
       const before = served.get(name);
       const [from, to] = [before, version].map((each) => all.find(({ versions }) => each && versions.includes(each)));
-      const isNext = !!from && !!to && all.indexOf(to) > all.indexOf(from) && !to.wording.committee;
+      const follows = (one?: Meeting, next?: Meeting) =>
+        !!one && !!next && all.indexOf(next) > all.indexOf(one) && !next.wording.committee;
+      const isNext = follows(from, to) && !mistaken.has(name);
+      if (before !== version) mistaken[follows(to, from) ? 'add' : 'delete'](name);
       const order = [...given.getOrInsert(name, new Set()).add(version)];
       before?.left.set(name, isNext && order.indexOf(version) > order.indexOf(before));
       version.left.delete(name);
@@ -94,21 +79,10 @@ it.each(seeds)(
       meeting.versions.push({ ...(await pdfOf(meeting.wording)), mark, ...state });
       serve(meeting.name, last(meeting));
     }
-    /** What the council shows is the last version. */
-    function follow({ versions }: Meeting): void {
-      const shown = versions.filter((version) => served.values().some((each) => each === version));
-      for (const version of versions)
-        version.isGone =
-          !shown.includes(version) && (version.isGone || version.left.values().some((isNext) => !isNext));
-      const counting = versions.at(-1) as Version;
-      const next = shown.findLast(({ isDisplaced }) => counting.isGone || isDisplaced);
-      if (!next) return;
-      [counting.isDisplaced, next.isDisplaced] = [counting.isGone === true, false];
-      versions.push(...versions.splice(versions.indexOf(next), 1));
-    }
     const hasOthers = (meeting: Meeting) => !meeting.isRemoved && served.size > namesOf(meeting).length;
     const isPublic = (meeting: Meeting) =>
-      !(meeting.isWithdrawn || meeting.isRemoved || last(meeting).isGone || last(meeting).isWaiting);
+      !(meeting.isWithdrawn || meeting.isRemoved || last(meeting).isWaiting) &&
+      (!last(meeting).isGone || !!last(meeting).isKept);
     /** Each with the meetings to which it can be done now. */
     const steps: Record<string, [() => Meeting[], (meeting: Meeting) => unknown]> = {
       deliver: [() => all.filter(({ versions }) => versions.length === 0), deliver],
@@ -164,6 +138,22 @@ it.each(seeds)(
           [() => online().filter(hasOthers), (meeting: Meeting) => unserve(meeting, reply)],
         ]),
       ),
+      'back to an agenda': [
+        () => online().filter(hasOthers),
+        async (meeting) => {
+          const [names, { day, committee }] = [namesOf(meeting), meeting.wording];
+          const bytes = Buffer.from(await makePdf([{ lines: agenda(`${committee} meeting to be held on ${day}`) }]));
+          unserve(meeting);
+          for (const name of names) {
+            council.fail(`2024/${name}.pdf`, null);
+            council.put(`2024/${name}.pdf`, bytes);
+          }
+        },
+      ],
+      'approve what is gone': [
+        () => stored().filter((meeting) => last(meeting).isGone && !last(meeting).isKept && !meeting.isWithdrawn),
+        (meeting) => must('corrections', 'clear', Object.assign(last(meeting), { isKept: true, isWaiting: false }).id),
+      ],
       return: [
         () => stored().filter((meeting) => last(meeting).isGone),
         (meeting) => serve(meeting.name, last(meeting)),
@@ -232,7 +222,7 @@ it.each(seeds)(
     };
 
     async function check(): Promise<void> {
-      for (const meeting of delivered()) follow(meeting);
+      for (const meeting of delivered()) follow(meeting, served);
       expect((await update()).states).toMatch(/^\w+ (?:updated|unchanged) (?:updated|unchanged)$/);
       expect((await archive.query(counted)).flatMap(Object.values)).toEqual(
         stored().flatMap((each) => [last(each).id, Number(!!each.isCorrected)]),

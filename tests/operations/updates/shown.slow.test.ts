@@ -80,6 +80,45 @@ it('withdraws earlier minutes of the same body when the right file is put back o
   expect(shows('Quill', 'Marsh')).toEqual(['Marsh']);
 });
 
+it('withdraws older minutes that were uploaded by mistake between two meetings', async () => {
+  const { put, shows, update } = await published({
+    latest: january,
+    c: { day: '5 March 2024', resident: 'Ada Moors' },
+  });
+  for (const wording of [december, february]) {
+    await put('latest', wording);
+    await update();
+  }
+  expect(shows('Quill', 'Birch')).toEqual(['Birch']);
+});
+
+it('says that an overwritten version is not public when a person goes back to it', async () => {
+  const { must, put, shows, update } = await published({ a: december, b: january });
+  const { id } = await pdfOf(december);
+  await put('a', { ...december, resident: 'Somebody' });
+  await update();
+  expect(await must('versions', 'order', id)).toContain('no longer shows it');
+  expect([(await update()).problems, shows('rafters')]).toEqual([['new taken_down'], []]);
+  await must('corrections', 'clear', id);
+  expect([(await update()).problems, shows('Quill', 'Somebody')]).toEqual([[], ['Quill']]);
+});
+
+it('keeps the revision of a withdrawn document from the public when a pause ends', async () => {
+  const { must, put, shows, update } = await published({ a: december, b: january });
+  await must('publication', '--id', (await pdfOf(december)).id, '--needs-approval');
+  await must('publication', '--all', '--needs-approval');
+  const revised = { ...december, remark: 'Birds nest there.' };
+  await put('a', revised);
+  await update();
+  await must('publication', '--all', '--already-public');
+  await update();
+  expect(shows('rafters', 'newts')).toEqual(['newts']);
+  await must('publication', '--id', (await pdfOf(revised)).id, '--already-public');
+  await must('publication', '--all', '--already-public');
+  await update();
+  expect(shows('Birds')).toEqual(['Birds']);
+});
+
 it('withdraws a paper that minutes of a later day have overwritten', async () => {
   const { must, put, shows, update } = await published({ latest: december, c: february });
   await must('metadata', '--id', (await pdfOf(december)).id, '--set', 'documentKind=other');

@@ -27,7 +27,11 @@ export function addVersions(program: Command): void {
     .action((ids: string[], _: object, self: Command) => edit({ action: 'order', ids }, self));
   withStore(command.command('join <id> <other>'))
     .description('make two meetings one, or undo take-out')
-    .action((id: string, other: string, _: object, self: Command) => edit({ action: 'join', ids: [id, other] }, self));
+    .action(async (id: string, other: string, _: object, self: Command) => {
+      await edit({ action: 'join', ids: [id, other] }, self);
+      if (!settingsOf(self).json)
+        print(`Only the last is counted and published now. Undo: minutebook versions take-out ${oneLine(id)}`);
+    });
   withStore(command.command('take-out <id>'))
     .description('make a version a meeting of its own')
     .action((id: string, _: object, self: Command) => edit({ action: 'take-out', id }, self));
@@ -52,7 +56,8 @@ function show(result: MeetingVersions, command: Command): void {
   else print(versionsText(result));
 }
 
-function versionsText({ versions, isUnordered, apart, lostItems, lostCorrections }: MeetingVersions): string {
+function versionsText(list: MeetingVersions): string {
+  const { versions, isUnordered, isTakenDown, apart, lostItems, lostCorrections } = list;
   const short = (id = ''): string => id.slice(0, shownDigits);
   const last = short(versions.at(-1)?.id);
   const lines = versions.map(({ id, path, arrived, items }) =>
@@ -68,8 +73,14 @@ function versionsText({ versions, isUnordered, apart, lostItems, lostCorrections
   );
   if (isUnordered)
     lines.push('Nothing tells which is the last, so none is public. Choose: minutebook versions order ID');
+  if (isTakenDown)
+    lines.push(
+      `Its publisher no longer shows it, so it is not public. Approve it: minutebook corrections clear ${last}`,
+    );
   for (const { id, path } of apart)
-    lines.push(`${oneLine(path)} was said to be another meeting. Undo: minutebook versions join ${last} ${short(id)}`);
+    lines.push(
+      `It was said to be another meeting than ${oneLine(path)}. Undo: minutebook versions join ${last} ${short(id)}`,
+    );
   if (lostItems)
     lines.push(
       `The last version ${lostItemsText(lostItems)}`,
