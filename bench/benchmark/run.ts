@@ -41,7 +41,7 @@ async function benchmark(options: Options): Promise<void> {
   const names = [...new Set(only ?? archiveNames())].filter((name) => name !== pointsName);
   const build = buildCheckout(defaultCache);
   if (options.model ?? options.provider) return scoreOwnModel(names, { ...options, ...settings }, build);
-  if (!answers && only?.includes(pointsName)) {
+  if (!answers && (only?.includes(pointsName) ?? true)) {
     const { lines, holds } = await measurePoints(settings, build, write ?? false);
     console.log(`${lines.join('\n')}\n`);
     if (!holds) process.exitCode = 1;

@@ -8,6 +8,7 @@ moving: [foreslog, foreslår, foreslås, (stillede|stiller|fremsatte|fremsætter
   indstiller, indstillede, indstilles]
 substance: [at, om]
 points: [at, ad, '*punkt', '*punkter', '*punkterne', pkt., pkt, dot, indstilling, indstillingerne]
+citing: [jf., jf, jfr., jævnfør, se]
 ranges: [til]
 rest: [(øvrige|resterende|andre) (*punkt*|indstilling*|at*), resten af *indstilling*, samlede indstilling*, resten (godkend*|anbefal*|tiltr*), i øvrigt, de øvrige (blev|godkend*|anbefal*|tiltr*)]
 remarks: [med, idet, dog, som, af, da, efter]

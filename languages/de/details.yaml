@@ -9,6 +9,7 @@ moving: [beantragt, beantragen, beantragte, (stellt|stellte|stellen) (den|einen|
   (schlägt|schlug|schlagen) … vor, wird vorgeschlagen, 'antrag [#] :', 'vorschlag [*] [*] :']
 substance: [dass, daß, auf, zur, zum, für, über]
 points: ['*punkt', '*punkte', '*punkten', ziffer, ziffern, ziff., nr.]
+citing: [siehe, vgl.]
 ranges: [bis]
 rest: ['(übrigen|restlichen|übrige) (*punkt*|ziffer*)', im übrigen]
 remarks: [mit, wie, bei]

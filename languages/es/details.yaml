@@ -9,6 +9,7 @@ moving: [propone, proponen, propuso, mociona, 'propuesta [#] :',
   '(presenta|presentó|hizo|hace) (la|una) [siguiente] (moción|propuesta)']
 substance: [que, para, sobre, de (*ar|*er|*ir)]
 points: [punto, puntos, apartado, apartados]
+citing: [véase, cf.]
 ranges: [al]
 rest: ['(demás|restantes) (puntos|apartados)', el resto]
 remarks: [con, por]

@@ -10,6 +10,7 @@ moving: [propose, proposent, a proposé, il est proposé, 'proposition [#] :', s
   '(est|sera) demandé (au|aux)', "sollicite l'autorisation"]
 substance: [que, qu', pour, visant, de (*er|*ir), d'*er]
 points: [point, points, article, articles]
+citing: [voir, cf.]
 ranges: [à]
 rest: ['autres (points|articles)', le reste]
 remarks: [avec, à, par]

@@ -9,6 +9,7 @@ moving: [(stelt|stelde|stellen) … voor, voorgesteld wordt, wordt voorgesteld, 
   (dient|diende) … motie, doet een voorstel]
 substance: [dat, om, tot, te]
 points: ['*punt', '*punten', onderdeel, onderdelen]
+citing: [zie, vgl.]
 ranges: [tot]
 rest: ['overige (*punten|onderdelen)', voor het overige]
 remarks: [met, conform]

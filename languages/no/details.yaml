@@ -9,6 +9,7 @@ moving: [foreslo, foreslår, foreslås, (fremmet|fremmer|fremja|fremsatte|satte 
   'forslag [#] (om|:)', innstiller]
 substance: [at, om, å]
 points: ['*punkt', '*punktene', '*punkta', pkt., pkt]
+citing: [jf., jf, jfr., jamfør, se, sjå]
 ranges: [til]
 rest: ['(øvrige|resterende) *punkt*', resten av *innstilling*, for øvrig]
 remarks: [med, som, mot]

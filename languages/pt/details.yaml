@@ -10,6 +10,7 @@ moving: [propõe, propôs, propuseram, propõe-se, proponho, foi proposto, 'prop
   '(apresentou|apresenta) (a|uma) [seguinte] (proposta|moção)', sugeriu]
 substance: [que, para, sobre, de (*ar|*er|*ir)]
 points: [ponto, pontos, alínea, alíneas, item, itens]
+citing: [ver, vide, cfr.]
 ranges: [até]
 rest: ['(demais|restantes) (pontos|alíneas|itens)', o restante]
 remarks: [com, por]

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
 import { extractPages, segmentPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import { publicView } from '#pipeline/public/view.ts';
 import type { Edit } from '#schemas/edits/correction.ts';
 import type { Decision, Item } from '#schemas/record.ts';
 import type { Code } from '../extractors/lexicons.ts';
@@ -44,6 +45,7 @@ const read = (code: Language, marks?: readonly string[]) => async (decision: str
 
 const refused = 'Ad 1. Godkendt.\nAd 2. Ikke godkendt.\nAd 3. Godkendt.';
 const lost = 'Bo Ek stillede ændringsforslag om, at broen udskydes.\nFor stemte 1. Imod stemte 3.';
+const delay = 'Bo Ek foreslog, at punkt 2 udsættes. Forslaget blev';
 
 testFacts([
   ...rows('da', read('da'), [
@@ -73,6 +75,23 @@ testFacts([
     ['Godkendt med følgende bemærkninger:\n1. Skolen høres.\n2. Åbningen udsættes ikke.', 'adopted 123'],
     ['Ikke godkendt, idet byrådet har godkendt en anden plan.', 'rejected 123'],
     [`${lost}\nForslaget blev forkastet.\nIndstillingen blev godkendt.`, 'adopted 123'],
+    ['Udsat, jf. punkt 2.', 'postponed'],
+    ['Sagen blev udsat (se beslutningen under punkt 2).', 'postponed'],
+    ['Ikke godkendt, jf. pkt. 3 i vedtægten.', 'rejected 123'],
+    [`${delay} vedtaget. Indstillingen blev herefter godkendt.`, 'postponed 2, adopted 13'],
+    [`${delay} vedtaget. De øvrige punkter blev godkendt.`, 'postponed 2, adopted 13'],
+    [`${delay} vedtaget.`, 'postponed 2'],
+    [`${delay} forkastet. Indstillingen blev herefter godkendt.`, 'adopted 123'],
+    [
+      'Bo Ek stillede ændringsforslag om, at punkt 2 udgår.\nFor stemte 3. Imod stemte 1.\nÆndringsforslaget blev vedtaget.\nIndstillingen blev herefter godkendt.',
+      'withdrawn 2, adopted 13',
+    ],
+    [
+      'Ad 1. Godkendt.\nAd 2. Bo Ek foreslog, at punktet udsættes. Forslaget blev vedtaget.\nAd 3. Godkendt.',
+      'adopted 1, postponed 2, adopted 3',
+    ],
+    ['Bo Ek foreslog, at sagen udsættes. Forslaget blev vedtaget.', 'postponed'],
+    ['Bo Ek foreslog, at åbningen udsættes. Forslaget blev vedtaget. Indstillingen blev godkendt.', 'adopted 123'],
   ]),
   ...rows('da, lettered', read('da', ['a) ', 'b) ', 'c) ']), [
     ['a) Godkendt.\nb) og c) Udsat.', 'adopted 1, postponed 23'],
@@ -97,6 +116,7 @@ testFacts([
   ...rows('de', read('de'), [['Ziffer 1 und 2: Beschlossen.\nZiffer 3: Abgelehnt.', 'adopted 12, rejected 3']]),
   ...rows('no', read('no'), [
     ['Punkt 1 vedtatt. Punkt 2 og 3 utsettes.', 'adopted 1, postponed 23'],
+    ['Bo Ek foreslo at punkt 2 utsettes. Forslaget ble vedtatt. Innstillingen ble vedtatt.', 'postponed 2, adopted 13'],
     ['Bo Ek foreslo at punkt 2 utsettes. Forslaget falt. Innstillingen ble vedtatt.', 'adopted 123'],
   ]),
 ]);
@@ -186,15 +206,14 @@ it.each<[Code, string, string, (string | null)[]]>([
   ]);
 });
 
-it.each<[string, Edit, string[]]>([
-  ['a new outcome', { op: 'set', fact: 'i2.d1', values: { outcome: 'adopted-amended' } }, ['adopted-amended']],
-  ['a deletion', { op: 'delete', fact: 'i2.d1' }, []],
-])('keeps the effect of %s that was stored for the undivided decision', async (_, edit, expected) => {
+/** Stores an edit on the one decision that an earlier version read, and reads the minutes again. */
+async function editedUndivided(edit: Edit) {
   const pages = minutesOf(
     'da',
-    'Ad 1. Godkendt.\nAd 2. Ikke godkendt, idet byrådet ønsker en anden løsning end den foreslåede.',
+    'Ad 1. Godkendt.\nAd 2. Ikke godkendt, idet Hedvig Quist ønsker en anden løsning end den foreslåede.',
   );
   const [{ record }, { layout }] = [await extractPages(pages), await segmentPages(pages)];
+  expect(record.items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(['adopted', 'rejected']);
   const items = record.items.map(({ decisions: [first, second], ...item }) => ({
     ...item,
     decisions:
@@ -205,7 +224,28 @@ it.each<[string, Edit, string[]]>([
   const changes = anchorEdits({ record: { ...record, items }, layout }, [edit], null);
   const data = { formatVersion: '1.0.0', author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
   const inputs = [{ number: 1, kind: 'correction', at: null, data } as const];
-  const corrected = (await extractPages(pages, undefined, undefined, undefined, inputs)).record;
-  expect(corrected.items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(expected);
-  expect(corrected.items[1]?.decisions.every(({ text }) => /^Ad 1.*foreslåede\.$/u.test(text))).toBe(true);
+  return { record: (await extractPages(pages, undefined, undefined, undefined, inputs)).record, text: layout.text };
+}
+
+it.each<[string, Edit, string[], string]>([
+  ['a new outcome', { op: 'set', fact: 'i2.d1', values: { outcome: 'noted' } }, ['noted'], 'corrected'],
+  ['a deletion', { op: 'delete', fact: 'i2.d1' }, [], 'corrected'],
+  ['a review', { op: 'review' }, ['adopted'], 'reviewed'],
+])('keeps the effect of %s that was stored for the undivided decision', async (_, edit, expected, status) => {
+  const { items, review } = (await editedUndivided(edit)).record;
+  expect(items[1]?.decisions.map(({ outcome }) => outcome)).toEqual(expected);
+  expect(items[1]?.decisions.every(({ text }) => /^Ad 1.*foreslåede\.$/u.test(text))).toBe(true);
+  expect(review?.status).toBe(status);
+});
+
+it('keeps a mask that reaches over the verdicts of a divided decision', async () => {
+  const quote = 'Godkendt. Ad 2. Ikke godkendt, idet Hedvig Quist';
+  const { record, text } = await editedUndivided({ op: 'mask', selection: { quote } });
+  const shown = publicView(record, text).record;
+  const [first, second] = shown?.items[1]?.decisions ?? [];
+  expect([first?.text, second?.text]).toEqual([
+    expect.not.stringContaining('Godkendt'),
+    expect.stringContaining('en anden løsning'),
+  ]);
+  expect(JSON.stringify(shown)).not.toMatch(/Hedvig|Quist/u);
 });

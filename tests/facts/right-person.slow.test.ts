@@ -15,6 +15,11 @@ const frames = {
     'Til stede: Karen Holm (formand), Jens Bruun, Mette Skov, Ole Friis, Lise Dam',
     '#1. Bestyrelsens beretning\nBeretningen blev godkendt.\n\n#2. Regnskab\nRegnskabet blev godkendt.',
   ],
+  fr: [
+    '#Commune de Villeneuve\n#Procès-verbal de la séance du 12 mars 2024',
+    'Présents : Anne Morel, Paul Girard',
+    "#1. Budget\nLe budget est adopté à l'unanimité.",
+  ],
 } as const;
 
 type Summary = (record: MinutesRecord) => string;
@@ -104,6 +109,20 @@ testFacts([
       '#Til stede\nKaren Holm\nJens Bruun\nMette Skov\n#Afbud\nOle Friis\n#Vejlaugets Folk\nIb Krog\nLis Berg',
       `${four} excused, Ib Krog unknown, Lis Berg unknown`,
     ],
+  ]),
+  ...rows(
+    'a denied word gives no status',
+    (label: string) => reader('fr', 'roll', statuses)(`${frames.fr[1]}\n${label} : Marie Roux`),
+    [
+      ['Étaient absents et non représentés', 'Anne Morel, Paul Girard, Marie Roux absent'],
+      ['Absents et non excusés', 'Anne Morel, Paul Girard, Marie Roux absent'],
+      ['Absents ni excusés ni représentés', 'Anne Morel, Paul Girard, Marie Roux absent'],
+      ['Absents excusés et non représentés', 'Anne Morel, Paul Girard, Marie Roux excused'],
+    ],
+  ),
+  ...rows('titles that a slash joins', reader('en', 'roll', statuses), [
+    ['Present: Councilmembers/Commissioners Ferris, Tarrant and Nandy - 3.', 'Ferris, Tarrant, Nandy'],
+    ['Present: Councilmembers/Board Members/Commissioners Maud Ferris, Owen Tarrant and Priya Nandy', three],
   ]),
   ...rows('a row has one person', reader('da', 'roll', statuses), [
     [

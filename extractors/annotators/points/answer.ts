@@ -77,6 +77,8 @@ export function answerOf(
   const decision: DecisionAnnotation = {
     ...decisionAt(passages, whole, answering, motions),
     ...(operative && { operative }),
+    // A member's amendment that disposes of a point is more than a step.
+    ...(clauses.some(({ isCarried }) => isCarried) && { kind: 'business' }),
     ...(stated?.outcome === outcome && { outcomeWords: stated.span }),
     // Word lists give no chances, so what they have read is judged like any other decision.
     ...((doubtful || learned.includes(segmented.lexicon.language.code)) && { doubtful }),

@@ -6,7 +6,8 @@ import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
 import { factSpan } from '#extractors/annotations/spans.ts';
 import { partsIn } from '#extractors/parse/decisions/parts.ts';
 import { actOf } from '#extractors/parse/decisions/refusal.ts';
-import { clausesIn, isVerdict, reading, type Verdict } from '#extractors/parse/verdicts/verdicts.ts';
+import { isVerdict } from '#extractors/parse/verdicts/meaning.ts';
+import { clausesIn, reading, type Verdict } from '#extractors/parse/verdicts/verdicts.ts';
 import { sliceOf } from '#extractors/text/span.ts';
 import { type Answering, answerOf, minSure, stepsOf } from './answer.ts';
 

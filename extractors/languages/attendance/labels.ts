@@ -4,7 +4,6 @@
 
 import { partCount } from '#extractors/text/characters.ts';
 import {
-  candidatePhrases,
   findPhrases,
   hasPhrase,
   listMatcher,
@@ -33,10 +32,11 @@ interface LabelMatchers {
   readonly media: PhraseMatcher<true>;
   /** "Valg af medlemmer og suppleanter:" names candidates, not attendees. */
   readonly elections: PhraseMatcher<true>;
+  readonly denials: PhraseMatcher<true>;
 }
 
 const matchersOf = perLexicon((lexicon): LabelMatchers => {
-  const { attendance, meeting } = lexicon.language;
+  const { attendance, meeting, results, general } = lexicon.language;
   const others = meeting.labels.filter(([kind]) => kind !== 'other').flatMap(([, phrases]) => phrases);
   return {
     lists: phraseMatcher(attendance.labels.map(([status, of, phrases]) => [{ status, of }, phrases] as const)),
@@ -44,6 +44,7 @@ const matchersOf = perLexicon((lexicon): LabelMatchers => {
     remote: listMatcher(attendance.remarks.flatMap(([meaning, phrases]) => (meaning === 'remote' ? phrases : []))),
     media: listMatcher(meeting.media),
     elections: listMatcher(attendance.electing),
+    denials: listMatcher([...results.negations, ...general.neither, ...general.denials]),
   };
 });
 
@@ -61,7 +62,7 @@ export function labelOf(label: string, lexicon: Lexicon, loose: boolean): Label 
   if (whole) return { kind: 'list', ...whole };
   if (wholeIn(stops, bare)) return { kind: 'stop' };
   if (wholeIn(remote, bare) && !wholeIn(media, bare)) return { kind: 'list', status: 'remote', of: 'people' };
-  const inside = loose && !/[,.;]\s/u.test(bare) ? looseMatch(lists, bare) : null;
+  const inside = loose && !/[,.;]\s/u.test(bare) ? looseMatch(bare, lexicon) : null;
   if (inside && hasPhrase(elections, bare)) return { kind: 'stop' };
   return inside ? { kind: 'list', ...inside } : null;
 }
@@ -141,13 +142,16 @@ export function columnKindOf(head: string, lexicon: Lexicon): ColumnKind | null 
     : (wholeIn(columnsOf(lexicon), head.replace(/[\s:.…]{1,5}$/u, ''))?.meaning ?? null);
 }
 
-/** A label with other words around it; groups and rosters are too common as words. */
-function looseMatch(lists: LabelMatchers['lists'], bare: string): { status: ListStatus; of: ListOf } | null {
+/** A label with other words around it, unless the word before denies it. Groups and rosters are too common as words. */
+function looseMatch(bare: string, lexicon: Lexicon): { status: ListStatus; of: ListOf } | null {
+  const { lists, denials } = matchersOf(lexicon);
   const padded = `${bare} `;
-  const specific = candidatePhrases(lists, padded).filter(
-    ({ meaning }) => meaning.status !== 'same' && meaning.of !== 'roster',
+  const isDenied = (start: number): boolean =>
+    findPhrases(denials, padded).some(({ end }) => padded.slice(end, start) === ' ');
+  const specific = findPhrases(lists, padded).find(
+    ({ meaning, start }) => meaning.status !== 'same' && meaning.of !== 'roster' && !isDenied(start),
   );
-  return specific.find((phrase) => phrase.isIn(padded))?.meaning ?? null;
+  return specific?.meaning ?? null;
 }
 
 function isOfficeLabel(office: Office): boolean {

@@ -130,7 +130,7 @@ function prefixesOf(source: Source): { spans: Span[]; end: number } {
     if (end === at || (i > 0 && isInitial(text.slice(at, end)))) break;
     spans.push({ start: at, end });
     at = end;
-    while (at < core.end && /[\s,.:–-]/u.test(folded[at] ?? '')) at++;
+    while (at < core.end && /[\s,.:/–-]/u.test(folded[at] ?? '')) at++;
   }
   return { spans, end: at };
 }

@@ -22,6 +22,8 @@ export const detailWords = z.strictObject({
   substance: phrases,
   /** Words before the numbers of a recommendation's points. */
   points: phrases,
+  /** Words before a point that is only cited: "see point 2". */
+  citing: phrases,
   /** Single words between the two ends of a range of points: "1 to 3". */
   ranges: z.array(z.string().regex(/^\p{L}+$/u)).readonly(),
   /** Words for the points that a decision has not named: "the remaining points". */

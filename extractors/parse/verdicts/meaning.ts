@@ -4,6 +4,7 @@ import { perLexicon } from '#extractors/languages/lexicon.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Outcome } from '#schemas/record.ts';
 import { outcomeIn } from '../decisions/outcome.ts';
 import { actOf } from '../decisions/refusal.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
@@ -17,6 +18,8 @@ export interface Clause extends Span {
   readonly chance: number;
   /** It may also refuse its matter, or put it off. */
   readonly mayRefuse: boolean;
+  /** It is a member's proposal, up to the words that say that it carried. */
+  readonly isCarried?: boolean;
 }
 
 /** The languages that the model reads. */
@@ -26,6 +29,8 @@ const ofMatter = [
   ['motion-lost', 'rejected'],
   ['amendment-carried', 'adopted'],
 ] as const;
+/** Below this chance, a sentence is taken for a remark. */
+const minChance = 0.5;
 /** From this chance of a refusal, an adoption is uncertain. */
 const minRefusal = 0.15;
 /** The chance that is assumed for a meaning from the word lists. */
@@ -34,6 +39,10 @@ const listedChance = 0.8;
 export const proposalWords = perLexicon(({ language: { details, results } }) =>
   listMatcher([...details.motions, ...results.amendments]),
 );
+
+export function isVerdict(clause: Clause): clause is Clause & { readonly meaning: Outcome } {
+  return clause.chance >= minChance && !['none', 'motion-lost', 'amendment-carried'].includes(clause.meaning);
+}
 
 export function clauseAt({ start, end }: Span, segmented: Segmented): Clause {
   const { layout, folded, lexicon } = segmented;

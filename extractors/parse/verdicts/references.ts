@@ -25,6 +25,7 @@ const [maxListLength, maxLeadLength] = [80, 20];
 const maxPoints = 40;
 
 const pointWords = perLexicon(({ language }) => listMatcher(language.details.points));
+const citingWords = perLexicon(({ language }) => listMatcher(language.details.citing));
 
 const patterns = perLexicon(({ language: { general, details } }) => {
   const one = String.raw`\(?(?:\d{1,2}(?:\.? ?[a-h](?=[.):,]| (?:${general.and.join('|')}) ))?|[a-h])(?![\p{L}\d]|[.,/:]\d| ?%)[.)]{0,2}`;
@@ -53,6 +54,7 @@ export function referencesIn(span: Span, { layout: { text }, folded, lexicon }: 
     if (labels === undefined || /^ [a-h]$/u.test(labels)) return [];
     const start = word.start - (labels === ordinals ? labels.length : 0);
     const end = word.end + (labels === ordinals ? 0 : labels.length);
+    if (isCited(folded.slice(Math.max(span.start, start - 2 * maxLeadLength), start), lexicon)) return [];
     const reach = Math.max(span.start, start - maxLeadLength);
     const lead = /(?:^|[\n\t]|[.!] )((?:\p{L}{2,4}[.-] ?|\p{L}{2,19} )?)$/u.exec(text.slice(reach, start));
     const prefix = lead?.[1] ?? '';
@@ -77,6 +79,13 @@ export function referencesIn(span: Span, { layout: { text }, folded, lexicon }: 
   const all = [...named.toSorted((a, b) => rank(b) - rank(a)), ...marks];
   return disjoint(all.filter(({ points }) => points.every(({ number }) => number > 0 && number <= maxPoints))).sort(
     byStart,
+  );
+}
+
+/** "Udsat, jf. ~punkt 2~" gives a ground, often in another item or paper, and disposes of no point. */
+function isCited(before: string, lexicon: Lexicon): boolean {
+  return findPhrases(citingWords(lexicon), before).some(({ end }) =>
+    /^ ?(?:\p{L}{1,20} ){0,2}$/u.test(before.slice(end)),
   );
 }
 

@@ -11,10 +11,10 @@ import { findPhrases, hasPhrase, listMatcher, type PhraseMatcher } from '#extrac
 import { sentencesIn } from '#extractors/text/sentences.ts';
 import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Outcome } from '#schemas/record.ts';
-import { decisionMatchers } from '../decisions/matchers.ts';
 import { outcomeIn } from '../decisions/outcome.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
-import { type Clause, clauseAt, listedClause, proposalWords } from './meaning.ts';
+import { type Clause, clauseAt, isVerdict, listedClause } from './meaning.ts';
+import { isMoved, opensProposal, withCarriedProposals } from './proposals.ts';
 import { type Point, type Reference, referencesIn } from './references.ts';
 
 /** The span is all that is said on its points, with their votes and remarks. */
@@ -29,8 +29,6 @@ export interface Verdict extends Span {
   readonly lostMotions: readonly Span[];
 }
 
-/** Below this chance, a sentence is taken for a remark. */
-const minChance = 0.5;
 /** From this chance, a later sentence puts off what was discussed. */
 const minPutOff = 0.8;
 /** Words of a verdict that names the recommendation, and no matter of its own. */
@@ -39,17 +37,11 @@ const maxWholeWords = 6;
 const matchers = perLexicon(({ language: { details } }) => ({
   rest: listMatcher(details.rest),
   deciding: listMatcher(details.deciding),
-
   recommendations: listMatcher(details.recommendations),
-  moving: listMatcher(details.moving),
 }));
 
 const has = (matcher: PhraseMatcher<unknown>, span: Span, { folded }: Segmented): boolean =>
   hasPhrase(matcher, sliceOf(folded, span));
-
-export function isVerdict(clause: Clause): clause is NonNullable<Verdict['clause']> {
-  return clause.chance >= minChance && !['none', 'motion-lost', 'amendment-carried'].includes(clause.meaning);
-}
 
 /** `count` is the number of points that the recommendation has. A decision that names none is one verdict on the rest. */
 export function verdictsIn(decision: Span, count: number, segmented: Segmented): Verdict[] {
@@ -60,10 +52,17 @@ export function verdictsIn(decision: Span, count: number, segmented: Segmented):
   );
   return [undefined, ...labels].flatMap((label, i) => {
     const text = { start: label?.end ?? decision.start, end: labels[i]?.start ?? decision.end };
-    const clauses = sentencesOf(text, mentions, segmented).flatMap((each) => clausesOf(each, mentions, segmented));
+    const printed = sentencesOf(text, mentions, segmented).flatMap((each) => clausesOf(each, mentions, segmented));
+    const clauses = withCarriedProposals(printed, segmented);
     const named = headsAmong(clauses, mentions, label !== undefined, count, segmented);
-    if (label && labels.length === 1 && named.length === 0 && label.points.length < count)
-      named.push(...restAfterRemoval(clauses, segmented));
+    const [only, other] = [...labels, ...named];
+    if (only && !other && only.points !== 'rest' && only.points.length < count)
+      named.push(
+        ...restAfterRemoval(
+          clauses.filter(({ start }) => start >= only.start),
+          segmented,
+        ),
+      );
     const heads = [{ start: label?.start ?? text.start, points: label?.points ?? ('rest' as const) }, ...named];
     return heads.flatMap(({ start, points }, at) => {
       const span = trimmed(segmented.layout.text, { start, end: heads[at + 1]?.start ?? text.end });
@@ -226,18 +225,9 @@ function isException(clause: Span, { folded, lexicon }: Segmented): boolean {
   return findPhrases(resultMatchers(lexicon).except, sliceOf(folded, clause)).some(({ start }) => start === 0);
 }
 
-/** "Ek foreslog, at sagen udsættes", unlike "Godkendt, idet udvalget foreslår …" */
-function opensProposal(clause: Span, segmented: Segmented): boolean {
-  const [cue] = findPhrases(decisionMatchers(segmented.lexicon).proposing, sliceOf(segmented.folded, clause));
-  return cue !== undefined && outcomeIn(segmented, [{ start: clause.start, end: clause.start + cue.start }]) === null;
-}
-
 /** The first verdict counts, unless it only takes note and the matter is then put off. A member's proposal is none. */
 export function reading(clauses: readonly Clause[], segmented: Segmented): Pick<Verdict, 'clause' | 'lostMotions'> {
-  const { moving, recommendations } = matchers(segmented.lexicon);
-  const isMoved = (each: Clause): boolean =>
-    opensProposal(each, segmented) ||
-    (!isVerdict(each) && has(moving, each, segmented) && has(proposalWords(segmented.lexicon), each, segmented));
+  const { recommendations } = matchers(segmented.lexicon);
   const motions: (Span & { readonly isLost: boolean })[] = [];
   let open: Clause | undefined;
   for (const each of clauses) {
@@ -250,9 +240,11 @@ export function reading(clauses: readonly Clause[], segmented: Segmented): Pick<
     const isLost = each.meaning === 'motion-lost' || Boolean(isRefused);
     const isSettled = isLost || each.meaning === 'amendment-carried';
     if (isSettled) motions.push({ ...hull([open ?? each, each]), isLost });
-    open = isSettled ? undefined : (open ?? (isMoved(each) ? each : undefined));
+    open = isSettled ? undefined : (open ?? (isMoved(each, segmented) ? each : undefined));
   }
-  const verdicts = clauses.filter((each) => spansIn(motions, each).length === 0 && !isMoved(each)).filter(isVerdict);
+  const verdicts = clauses
+    .filter((each) => spansIn(motions, each).length === 0 && !isMoved(each, segmented))
+    .filter(isVerdict);
   // What follows an open proposal is its wording, up to the last verdict.
   const [first, next] = open && verdicts.every(({ start }) => start > open.start) ? verdicts.slice(-1) : verdicts;
   const isPutOff =
