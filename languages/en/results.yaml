@@ -105,5 +105,4 @@ effects:
 unopposed: [no (objection*|opposition)]
 undertakings: ['[also|then|kindly] (agreed|offered|volunteered|undertook|promised) to']
 collectives: [the, it, we, they, all, both, everyone, cllrs, residents, owners, attendees, participants, parents]
-unnamedMatters: [(the|this) (bill|claim|request|offer|suggestion) be (allowed|paid|granted|accepted|approved),
-  '(the|this) [suggestion|proposal|idea] was [then] (put|made|turned) (in|into) [a|the] [form of] a motion (by|and) {text}']
+unnamedMatters: [(the|this) (bill|claim|request|offer|suggestion) be (allowed|paid|granted|accepted|approved)]

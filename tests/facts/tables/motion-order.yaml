@@ -519,10 +519,6 @@
       operative: "-"
     - en: Ek suggested a new gate. The motion was approved.
       operative: Ek suggested a new gate.
-    - en: It was suggested that the hall be painted. This suggestion was put into the form of a motion by Mr. Ek and seconded by Mr. Holm. Motion was carried.
-      operative: It was suggested that the hall be painted.
-    - en: Suggestion made by Ek that the hall be painted. This was put in form of a motion by Lund and seconded by Holm. Unanimously carried.
-      operative: Suggestion made by Ek that the hall be painted.
 - topic: The initials of voters number no items
   cases:
     - en: "That the ferry BE SOLD.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)\nThat the pier BE LEASED.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)\nThat the hall BE PAINTED.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)"
