@@ -14,7 +14,7 @@ import { type Insert, insertInto } from './inserts.ts';
 import { type Inputs, inventoryOf } from './inventory.ts';
 import { kindEvidenceWriter } from './kinds/evidence.ts';
 import { ungradedWriter } from './kinds/ungraded.ts';
-import { settleKinds } from './kinds/writing.ts';
+import { comparedWith, settleKinds } from './kinds/writing.ts';
 import { limits } from './limits.ts';
 import type { Placement } from './links/bodies/writing.ts';
 import { claimWriter } from './links/claims.ts';
@@ -55,6 +55,7 @@ export async function writeChanges(
   const outgoing = [...changes.removed, ...changes.changed.map(({ id }) => id)];
   const incoming = [...changes.added, ...changes.changed];
   const kept = keepLinks(db, outgoing, changes.added.length + changes.removed.length === 0 && !changes.editsChanged);
+  const [ids, compared] = [incoming.map(({ id }) => id), comparedWith(db, outgoing)];
   const stale = await replaceDocuments(
     db,
     outgoing,
@@ -63,20 +64,21 @@ export async function writeChanges(
     onProgress,
   );
   if (changes.versions) {
-    const ids = incoming.map(({ id }) => id);
     await writeArrivals(db, store, ids);
     await writePrinted(db, store, ids);
     stale.push(...placementsOf(db, writeStoredVersions(db, changes.versions)));
   }
   beforeLinks();
-  const kinds = kept.restoreKinds() ? new Map<string, DocumentKind>() : settleKinds(db, checked);
+  const kinds = kept.restoreKinds()
+    ? new Map<string, DocumentKind>()
+    : settleKinds(db, [...compared, ...comparedWith(db, ids)], checked);
   if (kinds.size > 0) {
     const files = await inventoryOf(store, [...kinds.keys()], checked);
     const misjudged = [...files.values()].filter(({ id }) => kinds.has(id));
     const read = (one: Inputs): Promise<SourcedRows> => rowsOf(store, one, publicStore, onlyCleared, kinds.get(one.id));
     stale.push(...(await replaceDocuments(db, [...kinds.keys()], misjudged, read)));
     // Their doubts were deleted with their rows.
-    settleKinds(db, checked);
+    settleKinds(db, [...kinds.keys()], checked);
   }
   relink(db, changes.edits, stale, {
     kept: [...kinds.keys()].every((id) => outgoing.includes(id)) ? kept : withoutPlaces(kept),
@@ -85,10 +87,10 @@ export async function writeChanges(
   db.prepare("INSERT OR REPLACE INTO catalogue_info VALUES ('edits', ?)").run(changes.editsDigest);
   renewGeneration(db);
   if (checked) return;
-  writeDoubtfulFacts(db, [...new Set([...incoming.map(({ id }) => id), ...kinds.keys()])]);
+  writeDoubtfulFacts(db, [...new Set([...ids, ...kinds.keys()])]);
 }
 
-/** Returns where the outgoing meetings were. */
+/** Returns where the outgoing meetings were, also in the series of file names. */
 async function replaceDocuments(
   db: DatabaseSync,
   outgoing: readonly string[],
@@ -98,7 +100,8 @@ async function replaceDocuments(
 ): Promise<Placement[]> {
   const index = openSearchIndex(db);
   const stale = db
-    .prepare('SELECT scope, body_id, date FROM meetings WHERE id IN (SELECT value FROM json_each(?))')
+    .prepare(`SELECT scope, body_id, date, series FROM meetings LEFT JOIN link_dates ON meeting = id
+        WHERE id IN (SELECT value FROM json_each(?))`)
     .all(JSON.stringify(outgoing));
   for (const id of outgoing) index.removeDocument(id);
   deleteDocuments(db, outgoing);

@@ -13,9 +13,13 @@ import { slug } from '../links/names.ts';
 import { enclosedDates } from './enclosed-dates.ts';
 import { mayBeMisjudged, namedKind, titledKind } from './file-name.ts';
 
+/** `chooseKinds` compares only the documents that have one of these in common. */
+export const sharedKeys = ['file', 'folder', 'sitting'] as const;
+
 export const kindDefinitions: readonly string[] = [
   `CREATE TABLE link_kinds (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE, evidence TEXT NOT NULL,
-    doubt TEXT) STRICT`,
+    doubt TEXT, file TEXT NOT NULL, folder TEXT NOT NULL, sitting TEXT) STRICT`,
+  ...sharedKeys.map((key) => `CREATE INDEX link_kinds_${key} ON link_kinds(${key}, document)`),
 ];
 
 export interface KindEvidence {
@@ -46,8 +50,11 @@ export interface KindEvidence {
 
 /** `record` is as it is stored. */
 export function kindEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, text: string | null) => void {
-  const insert = db.prepare('INSERT INTO link_kinds VALUES (?, ?, NULL)');
-  return (record, text) => insert.run(record.id, JSON.stringify(evidenceOf(record, text)));
+  const insert = db.prepare('INSERT INTO link_kinds VALUES (?, ?, NULL, ?, ?, ?)');
+  return (record, text) => {
+    const evidence = evidenceOf(record, text);
+    insert.run(record.id, JSON.stringify(evidence), ...sharedKeys.map((key) => evidence[key]));
+  };
 }
 
 function evidenceOf(record: MinutesRecord, text: string | null): KindEvidence {

@@ -43,7 +43,7 @@ export function relink(
   const copies = changedCopies(db, changed);
   const mayMove =
     stale.length + copies.length > 0 || hasNewMeetings || changed.some(isOfBodies) || checked !== undefined;
-  const dated = mayMove && !kept.restoreDates() ? writeDates(db) : [];
+  const dated = mayMove && !kept.restoreDates() ? writeDates(db, stale) : [];
   const isFiled = kept.restoreFiling(dated);
   const moved = [...stale, ...copies, ...dated];
   // A build moves more meetings than a call takes arguments.
@@ -68,11 +68,8 @@ export function relink(
 const notedSql = 'SELECT id, scope, body_id, date FROM link_changes CROSS JOIN meetings ON id = meeting';
 
 function refile(db: DatabaseSync, edits: readonly LinkEdit[], checked?: Checked): Placement[] {
-  return writeBodies(
-    db,
-    withSignatures(db, edits.filter(isOfBodies), (signatures, recall) =>
-      fileMeetings(signatures, edits, checked, recall),
-    ),
+  return withSignatures(db, edits.filter(isOfBodies), (signatures, recall) =>
+    writeBodies(db, fileMeetings(signatures, edits, checked, recall), recall),
   );
 }
 

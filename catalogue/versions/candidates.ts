@@ -43,7 +43,28 @@ export function byArrival(one: Arrived, other: Arrived): number {
   return Number(String(own) > String(others)) - Number(String(own) < String(others));
 }
 
-export const readArrived = (db: DatabaseSync): Arrived[] =>
+/** Each selects groups of `files`, with commas between them. */
+const sharingSql = (column: 'place' | 'name'): string =>
+  `SELECT group_concat(DISTINCT file) AS files FROM link_arrivals WHERE kind IN ('import', 'queue')
+    GROUP BY ${column} HAVING count(DISTINCT file) > 1`;
+const rescansSql = `SELECT d.id || ',' || a.file AS files FROM link_arrivals a
+  CROSS JOIN documents d ON d.id >= a.place AND d.id < a.place || '~' WHERE a.kind = 'pages'`;
+
+/** The groups of files that have come to one place, had one name, or have page images in common. */
+export type Shared = Readonly<Record<'place' | 'name' | 'pages', readonly string[][]>>;
+
+export function readShared(db: DatabaseSync): Shared {
+  const filesIn = (sql: string): string[][] => rowsOf<{ files: string }>(db, sql).map(({ files }) => files.split(','));
+  return { place: filesIn(sharingSql('place')), name: filesIn(sharingSql('name')), pages: filesIn(rescansSql) };
+}
+
+/** The documents of the `scopes`, the `others`, and those of the shared files. */
+export const readArrived = (
+  db: DatabaseSync,
+  scopes: readonly unknown[],
+  others: readonly string[],
+  shared: Shared,
+): Arrived[] =>
   rowsOf(
     db,
     `SELECT id, d.file_id AS file, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run, m.scope,
@@ -51,28 +72,24 @@ export const readArrived = (db: DatabaseSync): Arrived[] =>
       coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id AND kind <> 'again'), '') AS time,
       EXISTS (SELECT 1 FROM link_arrivals a WHERE a.file = d.file_id AND a.place = a.name AND a.kind <> 'again') AS isUpload,
       EXISTS (SELECT 1 FROM link_kinds WHERE document = d.id AND evidence ->> 'isGiven') AS isKindGiven
-      FROM meetings m JOIN documents d USING (id) LEFT JOIN link_printed p ON p.document = d.id ORDER BY m.date, id`,
+      FROM meetings m JOIN documents d USING (id) LEFT JOIN link_printed p ON p.document = d.id
+      WHERE m.id IN (SELECT o.id FROM json_each(?) j CROSS JOIN meetings o ON o.scope IS j.value
+        UNION SELECT value FROM json_each(?) UNION SELECT id FROM documents WHERE file_id IN (SELECT value FROM json_each(?)))
+      ORDER BY m.date, id`,
+    ...[[...new Set(scopes)], others, Object.values(shared).flat(2)].map((each) => JSON.stringify(each)),
   );
 
-/** Each pair once, with its strongest sign. */
-export function candidatesAmong(db: DatabaseSync, documents: readonly Arrived[]): Candidate[] {
+/** Each pair once, with its strongest sign. Other documents change neither a pair nor its place in the order. */
+export function candidatesAmong(documents: readonly Arrived[], shared: Shared): Candidate[] {
   const byFile = Map.groupBy(documents, ({ file }) => file);
-  const among = (sql: string, sign: Candidate['sign']): Candidate[] =>
-    rowsOf<{ files: string }>(db, sql)
-      .flatMap(({ files }) => pairsAt(files.split(',').flatMap((file) => byFile.get(file) ?? [])))
+  const sharing = (key: keyof Shared, sign: Candidate['sign'] = key): Candidate[] =>
+    shared[key]
+      .flatMap((files) => pairsAt(files.flatMap((file) => byFile.get(file) ?? [])))
       .map((pair) => ({ ...pair, sign }));
-  const sharing = (sign: 'place' | 'name'): Candidate[] =>
-    among(
-      `SELECT group_concat(DISTINCT file) AS files FROM link_arrivals WHERE kind IN ('import', 'queue')
-        GROUP BY ${sign} HAVING count(DISTINCT file) > 1`,
-      sign,
-    );
   const isSingle = ({ file }: Arrived): boolean => byFile.get(file)?.length === 1;
-  const rescans = among(
-    `SELECT d.id || ',' || a.file AS files FROM link_arrivals a
-      CROSS JOIN documents d ON d.id >= a.place AND d.id < a.place || '~' WHERE a.kind = 'pages'`,
-    'place',
-  ).map((each): Candidate => (isSingle(each.earlier) && isSingle(each.later) ? { ...each, sign: 'pages' } : each));
+  const rescans = sharing('pages', 'place').map(
+    (each): Candidate => (isSingle(each.earlier) && isSingle(each.later) ? { ...each, sign: 'pages' } : each),
+  );
   // Two folders may hold the open and the closed edition of a meeting under one name.
   const weak = [...nearDays(documents), ...sharing('name')].filter(
     ({ earlier, later, sign }) =>
@@ -96,10 +113,14 @@ function pairsAt(documents: readonly Arrived[]): Omit<Candidate, 'sign'>[] {
   });
 }
 
+/** In the order of their keys. */
+const groupsOf = (documents: readonly Arrived[], keyOf: (document: Arrived) => string): Arrived[][] =>
+  [...Map.groupBy(documents, keyOf)].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, group]) => group);
+
 function printedAlike(documents: readonly Arrived[]): Candidate[] {
   const days = new Set(documents.flatMap(({ isOverruled, printedDate }) => (isOverruled && printedDate) || []));
   const dated = documents.filter(({ printedDate }) => days.has(printedDate ?? ''));
-  return [...Map.groupBy(dated, ({ scope, printedDate }) => `${scope} ${printedDate}`).values()].flatMap((own) =>
+  return groupsOf(dated, ({ scope, printedDate }) => `${scope} ${printedDate}`).flatMap((own) =>
     own.sort(byArrival).flatMap((later, at) =>
       own.slice(0, at).flatMap((earlier): Candidate | [] => {
         const isHidden =
@@ -119,7 +140,7 @@ export const haveOneDay = ({ earlier, later }: Candidate): boolean =>
 
 function nearDays(documents: readonly Arrived[]): Candidate[] {
   const dated = documents.filter(({ body, date }) => body !== null && date !== null);
-  return [...Map.groupBy(dated, ({ body }) => body).values()].flatMap((series) =>
+  return groupsOf(dated, ({ body }) => `${body}`).flatMap((series) =>
     series.flatMap((one, at) => {
       const found: Candidate[] = [];
       for (let next = at + 1, other = series[next]; other && isNear(one, other); other = series[++next]) {
@@ -136,7 +157,7 @@ function nearDays(documents: readonly Arrived[]): Candidate[] {
 /** In January, clerks print the year that has just ended. So within one run, the later year is taken for the corrected one. */
 function nearYears(documents: readonly Arrived[]): Candidate[] {
   const dated = documents.filter(({ body, date }) => body !== null && date !== null);
-  return [...Map.groupBy(dated, ({ body, date }) => `${body} ${date?.slice(4)}`).values()].flatMap((own) =>
+  return groupsOf(dated, ({ body, date }) => `${body} ${date?.slice(4)}`).flatMap((own) =>
     own.flatMap((one, at) =>
       own.slice(at + 1).flatMap((other): Candidate | [] => {
         const lengths = [one.characters, other.characters];

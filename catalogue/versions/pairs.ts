@@ -24,10 +24,25 @@ const ofRewritten = `FROM link_pairs WHERE earlier IN ${rewritten} OR later IN $
 const haveOtherAttendees = ({ attendeesOf }: VersionReader, one: string, other: string): boolean =>
   attendeesOf(one).symmetricDifference(attendeesOf(other)).size > 0;
 
-/** Stores the candidates, and returns those that need a verdict. */
-export function openCandidates(db: DatabaseSync, reader: VersionReader, candidates: readonly Candidate[]): Candidate[] {
+/** The documents of the candidates that needed a verdict last time. */
+export const inOpenPairs = (db: DatabaseSync): string[] =>
+  rowsOf<Pair>(db, 'SELECT * FROM link_pairs WHERE is_open').flatMap(({ earlier, later }) => [earlier, later]);
+
+/** Stores the candidates among the documents with these `ids`, and returns those that need a verdict. */
+export function openCandidates(
+  db: DatabaseSync,
+  reader: VersionReader,
+  ids: readonly string[],
+  candidates: readonly Candidate[],
+): Candidate[] {
   db.exec(`DELETE ${ofRewritten}`);
-  const known = new Map(rowsOf<Pair>(db, 'SELECT * FROM link_pairs').map((pair) => [pair.earlier + pair.later, pair]));
+  const among = 'IN (SELECT value FROM json_each(?1))';
+  const pairs = rowsOf<Pair>(
+    db,
+    `SELECT * FROM link_pairs WHERE earlier ${among} AND +later ${among}`,
+    JSON.stringify(ids),
+  );
+  const known = new Map(pairs.map((pair) => [pair.earlier + pair.later, pair]));
   const write = db.prepare('INSERT OR REPLACE INTO link_pairs VALUES (?, ?, ?)');
   const open = candidates.filter(({ earlier: { id: earlier }, later: { id: later }, sign }) => {
     const stored = known.get(earlier + later)?.is_open;

@@ -3,12 +3,12 @@ import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../check-up/rows.ts';
 import type { Placement } from '../links/bodies/writing.ts';
 import { memoised } from '../memoised.ts';
-import { type Arrived, byArrival, candidatesAmong, readArrived } from './candidates.ts';
+import { type Arrived, byArrival, candidatesAmong, readArrived, readShared } from './candidates.ts';
 import { judge } from './judge.ts';
 import { byPrecedence } from './order.ts';
-import { openCandidates } from './pairs.ts';
+import { inOpenPairs, openCandidates } from './pairs.ts';
 import { type VersionReader, versionColumns } from './reading.ts';
-import { orderedIn } from './repository.ts';
+import { idsIn, orderedIn } from './repository.ts';
 import { storedVersionsIn } from './tables.ts';
 
 interface Pair {
@@ -28,10 +28,15 @@ export interface Said {
 }
 
 /** Returns the placements of the documents whose links have changed. */
-export function writeSuccessions(db: DatabaseSync, reader: VersionReader, said: Said): Placement[] {
+export function writeSuccessions(
+  db: DatabaseSync,
+  reader: VersionReader,
+  affected: readonly Placement[],
+  said: Said,
+): Placement[] {
   const linesOf = (links: readonly Link[]): Set<string> =>
     new Set(links.map(({ earlier, later, is_sure }) => `${earlier} ${later} ${is_sure}`));
-  const links = findLinks(db, reader, said);
+  const links = findLinks(db, reader, affected, said);
   const changed = linesOf(links).symmetricDifference(linesOf(rowsOf(db, 'SELECT * FROM link_successions')));
   if (changed.size === 0) return [];
   db.exec('DELETE FROM link_successions');
@@ -48,8 +53,16 @@ export const placementsOf = (db: DatabaseSync, ids: readonly string[]): Placemen
     .prepare('SELECT id, scope, body_id, date FROM meetings WHERE id IN (SELECT value FROM json_each(?))')
     .all(JSON.stringify(ids));
 
-function findLinks(db: DatabaseSync, reader: VersionReader, { areCopies, areApart }: Said): Link[] {
-  const documents = readArrived(db);
+function findLinks(
+  db: DatabaseSync,
+  reader: VersionReader,
+  affected: readonly Placement[],
+  { areCopies, areApart }: Said,
+): Link[] {
+  const [versions, shared] = [storedVersionsIn(db), readShared(db)];
+  // The other organizations have no new candidates, and those that were ruled out stay so.
+  const scopes = affected.map(({ scope }) => scope ?? null);
+  const documents = readArrived(db, scopes, [...inOpenPairs(db), ...versions.lists.flatMap(idsIn)], shared);
   const byId = new Map(documents.map((each) => [each.id, each]));
   const select = db.prepare(
     `SELECT ${versionColumns}, m.date_source FROM meetings m JOIN documents d ON d.id = m.id WHERE m.id = ?`,
@@ -59,24 +72,25 @@ function findLinks(db: DatabaseSync, reader: VersionReader, { areCopies, areApar
   const haveOwnDates = ({ earlier, later }: Pair): boolean =>
     rowOf(earlier).date !== rowOf(later).date &&
     [earlier, later].every((id) => ['metadata', 'correction'].includes(String(rowOf(id).date_source)));
-  const { lists } = storedVersionsIn(db);
-  const ordered = new Set(orderedIn(storedVersionsIn(db)));
-  const stored = lists
-    .flatMap(({ versions }) => versions.map(({ id, replacedBy = '' }) => ({ earlier: id, later: replacedBy })))
+  const ordered = new Set(orderedIn(versions));
+  const stored = versions.lists
+    .flatMap((list) => list.versions.map(({ id, replacedBy = '' }) => ({ earlier: id, later: replacedBy })))
     .filter(({ earlier, later }) => byId.has(earlier) && byId.has(later));
   const known = new Set(stored.flatMap(({ earlier, later }) => [earlier + later, later + earlier]));
   const replaced = new Set(stored.map(({ earlier }) => earlier));
-  const judged = openCandidates(db, reader, candidatesAmong(db, documents)).flatMap((candidate) => {
-    const [earlier, later] = [candidate.earlier.id, candidate.later.id];
-    const found = known.has(earlier + later) ? null : judge(versionOf(later), versionOf(earlier), candidate);
-    if (found === null) return [];
-    const verdict = found.reason === null ? 'doubt' : 'successor';
-    // They lie in different places, so a draft that came later has not taken the place of its minutes.
-    if (candidate.sign !== 'print' || byPrecedence(versionOf(earlier), versionOf(later)) >= 0)
-      return { earlier, later, verdict };
-    replaced.add(later);
-    return { earlier: later, later: earlier, verdict };
-  });
+  const judged = openCandidates(db, reader, [...byId.keys()], candidatesAmong(documents, shared)).flatMap(
+    (candidate) => {
+      const [earlier, later] = [candidate.earlier.id, candidate.later.id];
+      const found = known.has(earlier + later) ? null : judge(versionOf(later), versionOf(earlier), candidate);
+      if (found === null) return [];
+      const verdict = found.reason === null ? 'doubt' : 'successor';
+      // They lie in different places, so a draft that came later has not taken the place of its minutes.
+      if (candidate.sign !== 'print' || byPrecedence(versionOf(earlier), versionOf(later)) >= 0)
+        return { earlier, later, verdict };
+      replaced.add(later);
+      return { earlier: later, later: earlier, verdict };
+    },
+  );
   const { sure = [], doubtful = [] } = Object.groupBy(
     [...stored.map((pair) => ({ ...pair, verdict: 'successor' })), ...judged],
     (pair) =>

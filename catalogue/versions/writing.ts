@@ -66,7 +66,7 @@ export function writeVersions(
   const apart = new Set(checked ? [] : storedVersionsIn(db).apart.map((pair) => pair.toSorted().join()));
   const areApart = (...ids: string[]): boolean => apart.has(ids.sort().join());
   const isSettled = checked !== undefined || (hasSameCandidates && haveSameVerdicts(db, reader));
-  const reached = isSettled ? [] : writeSuccessions(db, reader, { areCopies, areApart });
+  const reached = isSettled ? [] : writeSuccessions(db, reader, affected, { areCopies, areApart });
   const replaced = db.prepare(
     'SELECT ?1 AS id UNION SELECT earlier FROM link_successions WHERE later = ?1 AND is_sure',
   );

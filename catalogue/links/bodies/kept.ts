@@ -11,7 +11,7 @@ import type { Recall } from './resolution.ts';
 /** Begins the keys in `catalogue_info` that list the meetings of which the last filing has loaded a detail. */
 const keyPrefix = 'filed by ';
 
-/** Begins those that hold how a domain or an organization was filed. A digest of its inputs follows. */
+/** Begins those that hold how a domain or an organization was filed, or written. A digest of its inputs follows. */
 const groupPrefix = 'filed as ';
 
 /** Two meetings with one beginning only cause a needless filing. */
@@ -34,7 +34,7 @@ export function withSignatures<Result>(
   const [loaded, recalled] = [new Map<string, Set<string>>(), new Set<string>()];
   const note = (key: string, id: string): unknown => loaded.set(key, (loaded.get(key) ?? new Set<string>()).add(id));
   const recall: Recall = (group, context, fileGroup) => {
-    const key = groupPrefix + hash('sha256', JSON.stringify([group, context, edits]));
+    const key = groupPrefix + hash('sha256', JSON.stringify([group.map(({ id }) => id), context, edits]));
     const known = group.some(({ id }) => rewritten.has(id)) ? undefined : unused.get(key);
     unused.delete(key);
     if (known !== undefined) for (const { id } of group) recalled.add(shortId(id));

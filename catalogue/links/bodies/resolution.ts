@@ -56,7 +56,10 @@ interface FiledGroup {
   readonly joint: readonly (readonly [id: string, others: readonly string[]])[];
 }
 
-/** Returns what `file` does, or what it did for the same meetings, edits and `context`. It must survive JSON. */
+/**
+ * Returns what `file` does, or what it did for the same documents, edits and `context`. It must survive JSON. Of a
+ * stored signature, only the date can change without its document.
+ */
 export type Recall = <Filed>(group: readonly Signature[], context: unknown, file: () => Filed) => Filed;
 
 const afresh: Recall = (_group, _context, file) => file();
@@ -69,7 +72,11 @@ export function resolveBodies(
 ): Resolution {
   const domains = domainsOf(meetings);
   const groups = domains.flatMap((domain) =>
-    (domains.length > 1 ? recall : afresh)(domain, 'domain', () => fileDomain(domain, editsOf, areSeparated, recall)),
+    (domains.length > 1 ? recall : afresh)(
+      domain,
+      domain.map(({ date }) => date),
+      () => fileDomain(domain, editsOf, areSeparated, recall),
+    ),
   );
   const printed = new Map(meetings.map((meeting) => [meeting.id, meeting]));
   const printedOf = (ids: readonly string[]): Signature[] => ids.flatMap((id) => printed.get(id) ?? []);
@@ -99,7 +106,7 @@ function fileDomain(
   return groups.map((group) => {
     const given = group.flatMap(({ id }) => (reasons.has(id) ? [[id, String(reasons.get(id))] as const] : []));
     const file = (): FiledGroup => fileGroup(group, new Map(given), folderOf, editsOf);
-    return (groups.length > 1 ? recall : afresh)(group, [given, group.map(folderOf)], file);
+    return (groups.length > 1 ? recall : afresh)(group, [group, given, group.map(folderOf)], file);
   });
 }
 

@@ -17,6 +17,7 @@ export const dateDefinitions: readonly string[] = [
   `CREATE TABLE link_dates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, series TEXT NOT NULL,
     agreed_orders TEXT, doubt TEXT) STRICT`,
   'CREATE INDEX link_dates_series ON link_dates(series)',
+  'CREATE INDEX link_dates_doubted ON link_dates(series) WHERE doubt NOT NULL',
 ];
 
 export interface PrintedDay {

@@ -8,12 +8,18 @@ import { type Member, seriesOf } from './series.ts';
 
 type Row = Readonly<Record<string, SQLOutputValue>>;
 
-/** Returns the old and new placement of each meeting whose date has changed. */
-export function writeDates(db: DatabaseSync): Row[] {
+/** Those with a doubt that have gained or lost a document. */
+const changedSeriesSql = `SELECT DISTINCT series FROM link_dates WHERE doubt NOT NULL AND series IN
+  (SELECT value FROM json_each(?) UNION SELECT series FROM link_changes CROSS JOIN link_dates USING (meeting))`;
+
+const inSeries =
+  'FROM link_dates l JOIN meetings m ON m.id = l.meeting JOIN documents d ON d.id = m.id WHERE l.series = ?';
+
+/** `stale` has the `series` of each deleted meeting. Returns the old and new placement of each whose date has changed. */
+export function writeDates(db: DatabaseSync, stale: readonly Row[]): Row[] {
   const documents = db.prepare(
     `SELECT m.id, m.scope, m.body_id, m.date, m.document_date, m.date_source, m.date_warning, m.previous_meeting,
-      m.next_meeting, coalesce(d.path, d.name) AS path, l.agreed_orders, l.doubt
-      FROM link_dates l JOIN meetings m ON m.id = l.meeting JOIN documents d ON d.id = m.id WHERE l.series = ?`,
+      m.next_meeting, coalesce(d.path, d.name) AS path, l.agreed_orders, l.doubt ${inSeries}`,
   );
   const update = db.prepare(
     `UPDATE meetings SET date = ?, date_source = ?, date_inferred = ?, date_warning = ?, date_confidence = ?, date_page = ?
@@ -22,8 +28,8 @@ export function writeDates(db: DatabaseSync): Row[] {
   const updateIndex = db.prepare(`UPDATE search_items SET date = ?1 WHERE item IN (${entriesOfMeetings('m.id = ?2')})`);
   const moved: Row[] = [];
   for (const { series: key = null } of db
-    .prepare('SELECT DISTINCT series FROM link_dates WHERE doubt NOT NULL')
-    .all()) {
+    .prepare(changedSeriesSql)
+    .all(JSON.stringify(stale.map((row) => row.series)))) {
     const rows = documents.all(key);
     const series = seriesOf(rows.map(memberOf));
     for (const row of rows.filter(({ doubt }) => doubt !== null)) {
