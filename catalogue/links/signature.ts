@@ -138,7 +138,8 @@ export function readSignatures(
   const rows = db.prepare(
     `SELECT m.id, m.date, m.organization, m.body, m.location, d.name, d.file_id, s.language, s.supplied_organization,
       s.supplied_body, s.extract_key, s.scanned, s.volume, m.body_confidence, m.body_confirmed_by, m.title, d.path, d.kind,
-      EXISTS (SELECT 1 FROM json_each(s.scanned_pages) WHERE value = coalesce(m.body_page, m.date_page, value)) AS scanned_header
+      iif(s.scanned_pages = '[]', 0, EXISTS (SELECT 1 FROM json_each(s.scanned_pages)
+        WHERE value = coalesce(m.body_page, m.date_page, value))) AS scanned_header
       FROM meetings m JOIN link_signatures s ON s.meeting = m.id JOIN documents d ON d.id = m.id
       ${only ? 'WHERE m.id IN (SELECT value FROM json_each(?))' : ''} ORDER BY m.date, m.id`,
   );

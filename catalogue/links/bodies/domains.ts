@@ -3,7 +3,6 @@
 //   Elm/Council/…   Elm/Parks Board/…   │   Oakridge/Council/…   Oakridge/Library/…
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
-import { type Match, mergeGroups } from './clusters.ts';
 import { haveSameText, mayBeSameBody } from './evidence.ts';
 import { areConsecutive } from './folders.ts';
 import { hasOrganization, keyOf } from './organization-names.ts';
@@ -19,10 +18,8 @@ export function domainsOf(meetings: Group): readonly Group[] {
   const folders = [...Map.groupBy(meetings, ({ folder }) => folder).values()];
   // A printed name may be wrong, and its folder can then outvote it.
   const printed = folders.filter((own) => own.some(({ supplied }) => !supplied.organization));
-  let domains = joined(
-    meetings.map((meeting) => [meeting]),
-    [...names, ...printed, ...namedCopies(meetings)],
-  );
+  const join = joiner(meetings);
+  let domains = join([...names, ...printed, ...namedCopies(meetings)]);
   const profiles = new WeakMap<Group, Profile>();
   const profileIn = (domain: Group): Profile => profiles.getOrInsertComputed(domain, profileOf);
   const isOpen = (domain: Group): boolean => !isLarge(domain) || !hasOneName(domain) || !profileIn(domain).isClear;
@@ -32,7 +29,7 @@ export function domainsOf(meetings: Group): readonly Group[] {
     const above = (meeting: Signature): string => pathOf(meeting).slice(0, depth).join('/');
     const open = new Set(domains.filter(isOpen).flat().map(above));
     const trees = [...Map.groupBy(meetings, above)].flatMap(([folder, own]) => (open.has(folder) ? [own] : []));
-    domains = joined(domains, trees);
+    domains = join(trees);
   }
   const pairs = domains.flatMap((one, at) =>
     domains
@@ -41,7 +38,7 @@ export function domainsOf(meetings: Group): readonly Group[] {
         areApart(profileIn(one), profileIn(other)) ? [] : [[...one.slice(0, 1), ...other.slice(0, 1)]],
       ),
   );
-  return joined(domains, pairs);
+  return pairs.length > 0 ? join(pairs) : domains;
 }
 
 /** One that follows the other, or has its members, may be the same under another name. */
@@ -71,11 +68,20 @@ const pathOf = (meeting: Signature | undefined): string[] => meeting?.folder.spl
 const hasOneName = (domain: Group): boolean =>
   [...Map.groupBy(domain, keyOf)].some(([key, own]) => key !== '' && 2 * own.length > domain.length);
 
-/** Joins the groups that have meetings in one of the `ties`. */
-function joined(groups: readonly Group[], ties: readonly Group[]): readonly Group[] {
-  if (ties.length === 0) return groups;
-  const matches = ties.flatMap(([first, ...rest]) =>
-    rest.flatMap((other): Match | [] => (first ? { pair: [first, other], strength: 0, reason: '' } : [])),
-  );
-  return mergeGroups(groups, matches, { nameOf: () => null, conflicts: () => false }, new Map());
+/** Each call joins the meetings of its `ties`, and returns the groups that all calls have made, in the meetings' order. */
+function joiner(meetings: Group): (ties: readonly Group[]) => readonly Group[] {
+  const leaders = new Map<Signature, Signature>();
+  const leaderOf = (meeting: Signature): Signature => {
+    let leader = meeting;
+    for (let next = leaders.get(leader); next; next = leaders.get(leader)) leader = next;
+    if (leader !== meeting) leaders.set(meeting, leader);
+    return leader;
+  };
+  return (ties) => {
+    for (const tie of ties) {
+      const [first, ...rest] = new Set(tie.map(leaderOf));
+      if (first) for (const other of rest) leaders.set(other, first);
+    }
+    return [...Map.groupBy(meetings, leaderOf).values()];
+  };
 }

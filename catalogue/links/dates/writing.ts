@@ -1,7 +1,6 @@
 // Writes the dates that follow from file names and series. They are found before the bodies, which rest on them.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { entriesOfMeetings } from '#catalogue/search/definitions.ts';
-import { textOrNull } from '../values.ts';
 import { chooseDate, warningOf } from './choice.ts';
 import type { Doubt } from './evidence.ts';
 import { type Member, seriesOf } from './series.ts';
@@ -15,11 +14,16 @@ const changedSeriesSql = `SELECT DISTINCT series FROM link_dates WHERE doubt NOT
 const inSeries =
   'FROM link_dates l JOIN meetings m ON m.id = l.meeting JOIN documents d ON d.id = m.id WHERE l.series = ?';
 
+/** A `Member`. Towns name their files alike, so a series can be long, and JSON is read faster than rows. */
+const memberSql = `json_object('id', m.id, 'path', coalesce(d.path, d.name), 'date', m.document_date,
+  'previous', m.previous_meeting, 'next', m.next_meeting, 'agreedOrders', json('["' || replace(l.agreed_orders, ',', '","') || '"]'))`;
+
 /** `stale` has the `series` of each deleted meeting. Returns the old and new placement of each whose date has changed. */
 export function writeDates(db: DatabaseSync, stale: readonly Row[]): Row[] {
-  const documents = db.prepare(
-    `SELECT m.id, m.scope, m.body_id, m.date, m.document_date, m.date_source, m.date_warning, m.previous_meeting,
-      m.next_meeting, coalesce(d.path, d.name) AS path, l.agreed_orders, l.doubt ${inSeries}`,
+  const members = db.prepare(`SELECT json_group_array(${memberSql}) AS json ${inSeries}`);
+  const doubted = db.prepare(
+    `SELECT m.id, m.scope, m.body_id, m.date, m.date_source, m.date_warning, ${memberSql} AS member, l.doubt
+      ${inSeries} AND l.doubt NOT NULL`,
   );
   const update = db.prepare(
     `UPDATE meetings SET date = ?, date_source = ?, date_inferred = ?, date_warning = ?, date_confidence = ?, date_page = ?
@@ -30,10 +34,9 @@ export function writeDates(db: DatabaseSync, stale: readonly Row[]): Row[] {
   for (const { series: key = null } of db
     .prepare(changedSeriesSql)
     .all(JSON.stringify(stale.map((row) => row.series)))) {
-    const rows = documents.all(key);
-    const series = seriesOf(rows.map(memberOf));
-    for (const row of rows.filter(({ doubt }) => doubt !== null)) {
-      const [doubt, own]: [Doubt, Member] = [JSON.parse(String(row.doubt)), memberOf(row)];
+    const series = seriesOf(JSON.parse(String(members.get(key)?.json)));
+    for (const row of doubted.all(key)) {
+      const [doubt, own]: [Doubt, Member] = [JSON.parse(String(row.doubt)), JSON.parse(String(row.member))];
       const chosen = chooseDate(doubt, own, series);
       const date = chosen?.date ?? doubt.date;
       const source = chosen?.source ?? (date === null ? null : 'document');
@@ -47,15 +50,4 @@ export function writeDates(db: DatabaseSync, stale: readonly Row[]): Row[] {
     }
   }
   return moved;
-}
-
-function memberOf(row: Row): Member {
-  return {
-    id: String(row.id),
-    path: String(row.path),
-    date: textOrNull(row.document_date),
-    previous: textOrNull(row.previous_meeting),
-    next: textOrNull(row.next_meeting),
-    agreedOrders: textOrNull(row.agreed_orders)?.split(',') ?? null,
-  };
 }
