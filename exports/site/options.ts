@@ -82,6 +82,8 @@ export interface PublishReport extends LeftOutCounts {
   })[];
   /** Published with garbled text on these pages, where a mask or a closure may be missed. */
   readonly garbled: readonly (ReportedDocument & { readonly pages: readonly number[] })[];
+  /** Published without the items on these pages, until a person releases them. Omitted if there are none. */
+  readonly unchecked?: PublishReport['garbled'];
   /** Typed names of bodies, people, offices and followed searches that are left out because they may have masked words. */
   readonly withheldTexts?: readonly string[];
   /** The check-up's open questions about names that the site shows. Omitted if there are none. */

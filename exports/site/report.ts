@@ -40,6 +40,9 @@ function causeOf(reason: keyof typeof advice): Pick<LeftOut, 'reason' | 'uncheck
   return { reason };
 }
 
+export const releaseAdvice =
+  'Compare their text with the pages, and release them in `minutebook review` or with `minutebook corrections release`.';
+
 export const editedText = ({ paths, copies }: NonNullable<PublishReport['edited']>): string =>
   `Somebody had edited ${paths[0]}${paths.length > 1 ? ` and ${paths.length - 1} more` : ''}. The site no longer has those edits, but they are kept in ${copies}.`;
 
@@ -59,6 +62,10 @@ export function reportOn(
     const error = message ?? pdfErrors.get(String(id));
     return { id: String(id), name: String(name), ...(error !== undefined && { message: String(error) }) };
   };
+  const unchecked = published.flatMap(({ id, name, omission }) => {
+    const pages: number[] | undefined = JSON.parse(String(omission))?.uncheckedPages;
+    return pages ? { id: String(id), name: String(name), pages } : [];
+  });
   return {
     published: published.length,
     unreviewed: published.filter(({ cleared }) => cleared === 0).length,
@@ -90,6 +97,7 @@ export function reportOn(
     garbled: published
       .filter(({ garbled }) => garbled !== '[]')
       .map(({ id, name, garbled }) => ({ id: String(id), name: String(name), pages: JSON.parse(String(garbled)) })),
+    ...(unchecked.length > 0 && { unchecked }),
     withoutPdf: published.filter(({ id }) => pdfErrors.has(String(id))).map(reported),
   };
 }

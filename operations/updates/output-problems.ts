@@ -1,6 +1,6 @@
 // Tells what an output lacks or risks after an update has written it.
 import type { PublishReport } from '#exports/site/options.ts';
-import { editedText } from '#exports/site/report.ts';
+import { editedText, releaseAdvice } from '#exports/site/report.ts';
 import type { ExportSummary } from '#exports/summary.ts';
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import { lackingText } from '#pipeline/public/unanswered.ts';
@@ -62,6 +62,13 @@ export function problemsOfSite(report: PublishReport): Problem[] {
     ...errors,
     ...report.undecided.map(({ id, name }) => undecided(id, name)),
     ...report.garbled.map(({ id, name }) => ({ code: 'garbled', message: garbled, path: name, document: id })),
+    ...(report.unchecked ?? []).map(({ id, name, pages }) => ({
+      code: 'partial',
+      message: `It is public without the items on unchecked pages: ${pages.join(', ')}.`,
+      advice: releaseAdvice,
+      path: name,
+      document: id,
+    })),
     ...held,
     ...unorderedOf(report),
     ...(report.withheldTexts ? [withheldTexts] : []),

@@ -9,6 +9,8 @@ export interface Omission {
   readonly awaitsApproval: boolean;
   /** For the website's report: it was approved, but its words have changed. */
   readonly hasLapsed?: true;
+  /** Likewise: the items on these pages are left out. */
+  readonly uncheckedPages?: readonly number[];
 }
 
 /** Each is omitted if it is 0. */

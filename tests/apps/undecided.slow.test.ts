@@ -5,6 +5,8 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { emptyFolder, removeFolders } from '../exports/exporting.ts';
 import { everyText, meeting, storeWith } from '../exports/site/publishing.ts';
+import { minutes } from '../operations/revisions.ts';
+import { clerkIn } from '../operations/updates/clerk.ts';
 import { makePdf, minutebook } from './command.ts';
 
 const pdf = await makePdf([
@@ -84,4 +86,26 @@ it('warns of garbled text on every run of publish, without failing', async () =>
   expect(JSON.parse((await minutebook([...args, '--json'])).stdout).garbled).toMatchObject([{ pages: [1] }]);
   const { code, stderr } = await minutebook([...args, '--quiet']);
   expect([code, stderr]).toEqual([0, expect.stringMatching(/garbled text.*blurred.*: page 1/s)]);
+});
+
+it('names the garbled page whose items a mask withholds', async () => {
+  const { must, run, update, at } = clerkIn();
+  const word = (count: number) => `zq${String(1000 + count).replaceAll(/\d/g, (digit) => 'abdefgiklm'.charAt(+digit))}`;
+  const garbled = Array.from(
+    { length: 30 },
+    (_, row) => `The ${[0, 40, 80].map((n) => word(row + n)).join(' ')} ended.`,
+  );
+  const lines = minutes();
+  fs.mkdirSync(at('in'));
+  fs.writeFileSync(at('in', 'a.pdf'), await makePdf([{ lines }, { lines: ['4. Footpaths', ...garbled] }]));
+  await must('import', 'in', '--already-public', '--ocr', 'never');
+  const publish = () => run('publish', '--out', 'site', '--no-pdf');
+  expect([(await publish()).stderr, everyText(at('site'))]).toEqual([
+    expect.stringMatching(/garbled text.*page 2/s),
+    expect.stringContaining('Footpaths'),
+  ]);
+  await must('masks', 'add', 'Hester Quill');
+  expect(await update()).toMatchObject({ code: 8, problems: ['new partial'] });
+  expect(everyText(at('site'))).toMatch(/^(?!.*Footpaths).*rafters/s);
+  expect((await publish()).stderr).toMatch(/without the items on unchecked pages.*a\.pdf: page 2/s);
 });

@@ -95,9 +95,11 @@ async function judgeRecord(
   } = record;
   const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
   if (view.isSuperseded) return { id, name, reason: store.checked[id]?.isUnordered ? 'unordered' : 'superseded' };
+  const unchecked = uncheckedPages(sourceOf(view, record));
   const omission = view.omission && {
     ...view.omission,
     ...(record.review?.clearance === 'lapsed' && { hasLapsed: true as const }),
+    ...(unchecked.length > 0 && { uncheckedPages: unchecked }),
   };
   const named = { id, name, omission };
   if (view.omission?.awaitsApproval && store.checked[id]?.isTakenDown) return { ...named, reason: 'taken-down' };
@@ -131,7 +133,7 @@ async function judgeRecord(
     reviewed,
     dating: evidence ? { ...evidence, record: shown } : undefined,
     undecided: publicMatches(view.withoutWording?.() ?? record),
-    garbled: garbledPages(record).filter((page) => !uncheckedPages(sourceOf(view, record)).includes(page)),
+    garbled: garbledPages(record).filter((page) => !unchecked.includes(page)),
     digest: document.digest,
     content: {
       ...content,

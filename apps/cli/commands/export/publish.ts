@@ -12,7 +12,7 @@ import { settingsOf } from '#apps/cli/settings.ts';
 import { counted, notice, oneLine, print, printJson } from '#apps/cli/terminal.ts';
 import type { Run, UncountedStep } from '#exports/site/documents/sources.ts';
 import { type PublishReport, type ReportedDocument, type SiteOptions, siteLocales } from '#exports/site/options.ts';
-import { editedText } from '#exports/site/report.ts';
+import { editedText, releaseAdvice } from '#exports/site/report.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
 import { leftOutText } from './uncleared.ts';
@@ -121,6 +121,7 @@ async function publish(
     failIfLacking({ unordered: report.unordered ?? [] }, settings);
     if (!settings.json && report.undecided.length > 0) notice(undecidedText(report));
     if (!settings.json && report.garbled.length > 0) notice(garbledText(report));
+    if (!settings.json && report.unchecked) notice(uncheckedText(report.unchecked));
     if (!settings.json && report.edited) notice(`${pc.yellow('warning')} ${editedText(report.edited)}`);
     if (!settings.json && report.withheldTexts) notice(typedText(report.withheldTexts));
     if (!settings.json && !settings.quiet && report.nameQuestions) notice(questionsText(report.nameQuestions));
@@ -176,10 +177,20 @@ function undecidedText({ undecided }: PublishReport): string {
   ].join('\n');
 }
 
+const withPages = (documents: PublishReport['garbled']): string[] =>
+  namesOf(documents.map((document) => ({ ...document, message: `page ${document.pages.join(', ')}` })));
+
+function uncheckedText(unchecked: PublishReport['garbled']): string {
+  return [
+    `${pc.yellow('warning')} ${counted(unchecked.length, 'document')} published without the items on unchecked pages. ${releaseAdvice}`,
+    ...withPages(unchecked),
+  ].join('\n');
+}
+
 function garbledText({ garbled }: PublishReport): string {
   return [
     `${pc.yellow('warning')} ${counted(garbled.length, 'document')} published with garbled text, in which a name or a closed item may be missed. Correct the text in \`minutebook review\`, and publish again.`,
-    ...namesOf(garbled.map((document) => ({ ...document, message: `page ${document.pages.join(', ')}` }))),
+    ...withPages(garbled),
   ].join('\n');
 }
 
