@@ -54,7 +54,8 @@ export function referencesIn(span: Span, { layout: { text }, folded, lexicon }: 
     if (labels === undefined || /^ [a-h]$/u.test(labels)) return [];
     const start = word.start - (labels === ordinals ? labels.length : 0);
     const end = word.end + (labels === ordinals ? 0 : labels.length);
-    if (isCited(folded.slice(Math.max(span.start, start - 2 * maxLeadLength), start), lexicon)) return [];
+    const sameLine = Math.max(span.start, start - 2 * maxLeadLength, text.lastIndexOf('\n', start) + 1);
+    if (isCited(folded.slice(sameLine, start), lexicon)) return [];
     const reach = Math.max(span.start, start - maxLeadLength);
     const lead = /(?:^|[\n\t]|[.!] )((?:\p{L}{2,4}[.-] ?|\p{L}{2,19} )?)$/u.exec(text.slice(reach, start));
     const prefix = lead?.[1] ?? '';
