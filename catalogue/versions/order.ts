@@ -41,7 +41,10 @@ export function orderOf(documents: readonly Version[]): {
       ranks.set(each, each.isPaper ? 2 + Number(each.isAgenda) : Number(lengthOf(each) <= maxExtractShare * longest));
   }
   const compare = (one: Version, other: Version): number =>
-    (ranks.get(one) ?? 0) - (ranks.get(other) ?? 0) || byPrecedence(one, other);
+    // Without their closed items, whole minutes may look no longer than an extract.
+    Number(other.isLast) - Number(one.isLast) ||
+    (ranks.get(one) ?? 0) - (ranks.get(other) ?? 0) ||
+    byPrecedence(one, other);
   return {
     sorted: documents.toSorted(compare),
     areUnordered: (one, other) =>
