@@ -44,7 +44,7 @@ export function openBoundary(
   let seenEdit = -1;
   let last: { store: ProtectedStore; edits: string; revision: unknown; expires: number } | undefined;
 
-  async function check(edits: string): Promise<ProtectedStore> {
+  async function check(edits: string, lastEdit: number): Promise<ProtectedStore> {
     for (;;) {
       const revision = await links.revision?.();
       if (revision && last?.revision === revision && last.edits === edits && performance.now() < last.expires)
@@ -55,7 +55,7 @@ export function openBoundary(
       if (inheritances.length === 0) {
         const mayBeRepaired = Object.values(documents).some(({ hold }) => hold && hold !== 'superseded');
         const expires = mayBeRepaired ? performance.now() + holdLifetime : Infinity;
-        last = { store: { ...store, checked: asChecked(markStale(documents)) }, edits, revision, expires };
+        last = { store: { ...store, checked: asChecked(markStale(documents)), lastEdit }, edits, revision, expires };
         return last.store;
       }
       // The new records have to be checked in their turn.
@@ -74,7 +74,7 @@ export function openBoundary(
     }
     seenEdit = recent.last;
     await links.update(recent.files?.concat(id ?? []) ?? null);
-    return checks.add(() => check(edits));
+    return checks.add(() => check(edits, recent.last));
   }
 
   const readAgain = openRereading(archive.rebuilder, onReadAgain);

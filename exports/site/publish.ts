@@ -7,7 +7,6 @@ import { parseFilter } from '#catalogue/filter.ts';
 import { catalogueFileOf } from '#catalogue/location.ts';
 import { publishedSearches } from '#catalogue/news/published.ts';
 import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
-import { editedSince } from '#pipeline/store/edits/recent.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import { siteAssetsFolder } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
@@ -62,7 +61,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   if (!bucket) checkApart(out, run.store.place);
   using folder = openSiteFolder(bucket ? localCopyOf(run.store, out, run.catalogue) : out, run.signal);
   using db = openCache(run.store, folder.root, run.catalogue);
-  const lastEdit = run.followsLogs ? (await editedSince(run.store, -1)).last : undefined;
+  const lastEdit = run.followsLogs ? run.store.lastEdit : undefined;
   const files = await currentFiles(db, run);
   const { edits, withheld } = await readPublicEdits(run.store);
   await updateCache(db, run, files, criteria, edits);

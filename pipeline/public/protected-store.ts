@@ -88,6 +88,8 @@ export type Checked = Readonly<Record<string, CheckedDocument>> & { readonly [br
 
 export interface ProtectedStore extends Store {
   readonly checked: Checked;
+  /** The number of the store's last note of an edit when the check began, if that is known. */
+  readonly lastEdit?: number;
 }
 
 /**

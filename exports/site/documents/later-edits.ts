@@ -17,7 +17,7 @@ const hidingOps: ReadonlySet<string> = new Set(['mask', 'close', 'undo']);
 /**
  * `files` were listed at the start. Unpublished ones count too, since their other versions inherit from them. New files
  * and corrected facts wait for the next build, or a busy archive could never be published. With `lastEdit`, the number
- * of the store's last note of an edit at the start, only the files of later notes are looked at.
+ * of the store's last note of an edit at the privacy check, only the files of later notes are looked at.
  */
 export async function requireNothingHidden(
   run: Run,
