@@ -28,7 +28,8 @@ const catalogueFields = {
   bodyIds: keyword,
   superseded: { type: 'boolean' },
   dateNumber: number,
-  attendees: name,
+  // Only a filter. As words, a member's name would match every item of the meeting.
+  attendees: keyword,
 } as const satisfies Record<keyof CatalogueFields, object>;
 
 /** Likewise. */

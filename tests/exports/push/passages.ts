@@ -63,8 +63,10 @@ export function passageTests(engine: Engine, address: () => string): void {
       const whole = fs.readFileSync(path.join(folder, 'whole', 'passages.ndjson'), 'utf8');
       const passages = Array.from(whole.matchAll(/.+/g), ([line]) => JSON.parse(line));
       for (const index of ['pushed-passages', 'minutebook-passages']) {
-        const content: { id: string; stemmed?: object }[] = Object.values(await indexContent(engine, url, index));
-        expect(byId(content.map(({ stemmed: _, ...passage }) => passage))).toEqual(byId(passages));
+        const content: { id: string; stemmed?: object; stems?: string }[] = Object.values(
+          await indexContent(engine, url, index),
+        );
+        expect(byId(content.map(({ stemmed: _, stems: __, ...passage }) => passage))).toEqual(byId(passages));
       }
       return { ...summary, ids: passages.map((passage) => passage.id.slice(id.length)), first: passages[0] };
     };

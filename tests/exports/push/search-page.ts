@@ -61,7 +61,7 @@ export function searchPageTests(engine: Engine, url: () => string): void {
     expect(await found('kindOutcomes:business.adopted', 'kindOutcomes = business.adopted')).toEqual(['i1', 'i3']);
     expect(await found('payees.raw:"Hester Quill"', 'payees = "Hester Quill"')).toEqual(['i3']);
     expect(await found('sums:>1000 AND expenditure:1450', 'sums > 1000 AND expenditure = 1450')).toEqual(['i1']);
-    expect(await found('attendees.raw:"Ivo Brandreth"', 'attendees = "Ivo Brandreth"')).toEqual(['i1', 'i2', 'i3']);
+    expect(await found('attendees:"Ivo Brandreth"', 'attendees = "Ivo Brandreth"')).toEqual(['i1', 'i2', 'i3']);
     const adopted = `${topic.options[0]}.adopted`;
     expect(await found(`topicOutcomes:"${adopted}"`, `topicOutcomes = "${adopted}"`)).toEqual(['i1']);
 
