@@ -95,7 +95,8 @@ services:
     volumes: [/scratch, "${OCR_MODELS:-ocr-models}:/ocr-models"]
     ports: ["127.0.0.1:8080:8080"]
     networks: [inside, outside]
-    mem_limit: 1g
+    # The catalogue and each kind of output have a process of their own.
+    mem_limit: 2g
     pids_limit: 256
     healthcheck:
       test:
