@@ -120,8 +120,8 @@ function unnamedDoubt(body: Body, named: readonly Body[]): Finding {
 function duplicateDoubts(larger: Body, smaller: Body): Finding[] {
   // The minutes of an assembly often list only the board.
   const areAlike = isAssembly(larger.name) === isAssembly(smaller.name);
-  const isOne =
-    areAlike && (hasSimilarName(larger, smaller) || keepsMembers(larger, smaller) || mayBeOdd(larger, smaller));
+  const isSimilar = areAlike && hasSimilarName(larger, smaller);
+  const isOne = isSimilar || (areAlike && (keepsMembers(larger, smaller) || mayBeOdd(larger, smaller)));
   if (!isOne && !keepsMonth(larger, smaller)) return [];
   if (!new Set(larger.dates).isDisjointFrom(new Set(smaller.dates))) return [];
   return [
@@ -132,6 +132,7 @@ function duplicateDoubts(larger: Body, smaller: Body): Finding[] {
       subjects: [larger.id, smaller.id],
       documents: [larger, smaller].flatMap(exampleOf),
       action: 'merge',
+      ...(!isSimilar && { reason: 'only their members or dates suggest it' }),
     },
   ];
 }

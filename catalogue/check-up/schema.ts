@@ -32,7 +32,10 @@ const single = z.strictObject({
   organization: shownOrganization,
   names: z.array(z.string()).describe('the names in doubt; a merge keeps the first'),
   dates: z.array(z.string()),
-  reason: z.string().nullable().describe('for `conflicting-office`, the office'),
+  reason: z
+    .string()
+    .nullable()
+    .describe('for `conflicting-office`, the office; for `duplicate-body`, given if the names differ'),
   subjects: z.array(z.string()).describe('the ids of the bodies or people'),
   documents: z.array(
     z.strictObject({

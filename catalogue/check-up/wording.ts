@@ -44,7 +44,7 @@ export function doubtText(doubt: Doubt, dates: readonly string[]): string {
     'unknown-organization': `The organisation of ${body} is unknown (${meetings}).`,
     'inferred-organization': `The organisation's name ${name} is inferred, not read from a heading (${meetings}).`,
     'unnamed-body': `The body of ${meetings} has no name of its own, and is listed as ${name}.`,
-    'duplicate-body': `The body ${otherName} (${meetings}) may be the same as ${name}.`,
+    'duplicate-body': `The body ${otherName} (${meetings}) may be the same as ${name}${doubt.reason ? `, but ${doubt.reason}` : ''}.`,
     'duplicate-person': `${name} and ${otherName} in ${body} may be one person (${meetings}).`,
     'ambiguous-name': `It is uncertain who ${name} is in ${meetings} of ${body}.`,
     'unknown-voter': `${name} votes or moves a motion in ${meetings} of ${body}, but is not linked to a member or attendee.`,

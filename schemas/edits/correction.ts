@@ -60,6 +60,7 @@ export const edit = z.discriminatedUnion('op', [
       op: z.enum(['count', 'leave-out']),
       selection: selection.optional(),
       amount: z.string().max(100).optional().describe('instead of a selection, the id of an amount (i1.d2.m1)'),
+      value: z.number().gt(-1e15).lt(1e15).optional().describe('counts a misread sum with this value; send it alone'),
     })
     .describe('says whether one sum is spending'),
   z.strictObject({
@@ -114,7 +115,7 @@ export const correctionRequest = z.strictObject({
     .min(1)
     .max(1000)
     .describe(
-      'saved and undone together. Send undo, review, clear, line, read-picture and boundary edits alone, masks only with masks, and releases only with releases',
+      'saved and undone together. Send undo, review, clear, line, read-picture and boundary edits alone, masks only with masks, and releases only with releases. A clear may follow a review, and is undone by itself',
     ),
 });
 

@@ -1,4 +1,5 @@
 // The button that counts the failed documents and rejected files, and its dialog with advice for each.
+
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { FailurePage, ListedFailure } from '#catalogue/browse/failures.ts';
@@ -10,6 +11,7 @@ import { queryClient } from '../frame/query-client.ts';
 import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { useAdvice } from './advice.ts';
@@ -106,11 +108,7 @@ function FailureRow({ failure }: { readonly failure: ListedFailure }): ReactNode
         <small className="muted">
           <span lang="en">{failure.message}</span> · {t.attempts(failure.attempts)}
         </small>
-        {error && (
-          <p role="alert" className="notice danger">
-            {t.failedAgain} {error.message !== failure.message && error.message}
-          </p>
-        )}
+        <Failure error={error} title={t.failedAgain} />
       </div>
       {canRetry && (
         <Button disabled={isPending} onClick={() => mutate()}>

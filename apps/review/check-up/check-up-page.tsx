@@ -13,14 +13,14 @@ import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { LookAlikeNotice } from '../look-alikes/notice.tsx';
 import { useOffer } from '../look-alikes/offer.ts';
-import { Failure } from '../manage/notices.tsx';
 import { useOpenQuestions } from '../manage/waiting.tsx';
 import { ArchivePrompts } from '../prompts/archive-prompts.tsx';
 import { usePrompts } from '../prompts/requests.ts';
 import { PayeeDoubtCard } from '../spending/merging.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
-import { copy, type Done, isOutdated, useAnswer, useAnswers, useUndo } from './answer.ts';
+import { copy, type Done, useAnswer, useLatestAnswer, useUndo } from './answer.ts';
 import { Dismissed } from './dismissed.tsx';
 import { messages } from './messages.ts';
 import { BatchList, Wordings } from './recurring.tsx';
@@ -36,18 +36,15 @@ export function CheckUpPage(): ReactNode {
   const { prompts } = usePrompts();
   const heading = useRef<HTMLHeadingElement>(null);
   const [done, setDone] = useState<Done | null>(null);
-  const [answers, setAnswers] = useAnswers();
-  const last = answers.at(-1);
+  const last = useLatestAnswer();
   const onDone = (latest: Done): void => {
     setDone(latest);
-    setAnswers((earlier) => (latest.undo ? [...earlier, latest.undo] : earlier));
     // The button that had the focus disappears with its doubt.
     heading.current?.focus({ preventScroll: true });
   };
   const doubts = query.data ? doubtsIn(query.data) : [];
   const shown = doubts.reduce((sum, { similar = [] }) => sum + 1 + similar.length, 0);
   const undo = useUndo(onDone);
-  const forget = (): void => setAnswers((earlier) => earlier.slice(0, -1));
   // Unlike `moreDoubts`, the step's badge counts each of the similar ones.
   const open = useOpenQuestions();
   const { organization } = useOrganization();
@@ -63,10 +60,7 @@ export function CheckUpPage(): ReactNode {
           {done && t.done[done.action]}
         </span>
         {last && (
-          <Button
-            disabled={undo.isPending}
-            onClick={() => undo.mutate(last, { onSettled: (_, error) => (!error || isOutdated(error)) && forget() })}
-          >
+          <Button disabled={undo.isPending} onClick={() => undo.mutate(last)}>
             {t.undo}
           </Button>
         )}
@@ -114,6 +108,7 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
   const textId = useId();
   const { action, suggestions, guests = [], similar } = doubt;
   const isAboutPerson = doubt.kind === 'ambiguous-name' || doubt.kind === 'unknown-voter';
+  const hasOtherName = doubt.kind === 'duplicate-body' && doubt.reason !== null;
   const [answer, setAnswer] = useState(doubt.kind === 'inferred-organization' ? doubt.names[0] : doubt.dates[0]);
   const { mutate, error, isPending } = useAnswer(doubt.id, onDone);
   return (
@@ -187,7 +182,7 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
             ))}
           </datalist>
           {action !== null && action !== 'kind' && (
-            <Button type="submit" variant="primary" disabled={isPending}>
+            <Button type="submit" variant={hasOtherName ? 'default' : 'primary'} disabled={isPending}>
               {t.actions[action]}
             </Button>
           )}
@@ -196,7 +191,11 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
               {t.isCopy}
             </Button>
           )}
-          <Button disabled={isPending} onClick={() => mutate({ action: 'dismiss' })}>
+          <Button
+            variant={hasOtherName ? 'primary' : 'default'}
+            disabled={isPending}
+            onClick={() => mutate({ action: 'dismiss' })}
+          >
             {t.dismiss}
           </Button>
           {similar && (

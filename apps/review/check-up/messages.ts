@@ -36,7 +36,7 @@ function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
     'unknown-organization': `Det vides ikke, hvilken organisation ${body} hører til (${meetings}).`,
     'inferred-organization': `Organisationens navn ${name} er udledt og ikke læst i en overskrift (${meetings}).`,
     'unnamed-body': `Organet bag ${meetings} har ikke sit eget navn og står som ${name}.`,
-    'duplicate-body': `Organet ${otherName} (${meetings}) er måske det samme som ${name}.`,
+    'duplicate-body': `Organet ${otherName} (${meetings}) er måske det samme som ${name}${doubt.reason ? ', men kun medlemmerne eller mødedatoerne tyder på det' : ''}.`,
     'duplicate-person': `${name} og ${otherName} i ${body} er måske samme person (${meetings}).`,
     'ambiguous-name': `Det er uklart, hvem ${name} er på ${meetings} i ${body}.`,
     'unknown-voter': `${name} stemmer eller stiller forslag på ${meetings} i ${body}, men er ikke knyttet til et medlem eller en deltager.`,

@@ -9,8 +9,8 @@ import { useCan } from '../frame/session.ts';
 import { useReadingText } from '../look-alikes/list-dialog.tsx';
 import { lookAlikeMessages } from '../look-alikes/messages.ts';
 import type { OfferState } from '../look-alikes/offer.ts';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { type Done, useAnswer } from './answer.ts';
 import { messages } from './messages.ts';
 

@@ -1,4 +1,5 @@
 // Lets a reviewer overrule the step that the catalogue has made of a measure's earlier passage.
+
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { ListedDecision } from '#catalogue/decisions/schema.ts';
@@ -7,6 +8,7 @@ import { saveEdits } from '../document/editing/reread.ts';
 import { ApiError, api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
 
 async function saveKind({ id, document, text }: ListedDecision): Promise<void> {
@@ -30,7 +32,7 @@ export function CountAsBusiness({ decision }: { readonly decision: ListedDecisio
       <Button disabled={isPending} onClick={() => mutate()}>
         {t.countAsBusiness}
       </Button>
-      {error && <p role="alert">{error.message}</p>}
+      <Failure error={error} />
     </>
   );
 }

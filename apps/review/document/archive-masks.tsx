@@ -6,9 +6,9 @@ import type { ArchiveMask, ArchiveMaskUpdate, MaskRemoval } from '#schemas/edits
 import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { archiveMaskMessages } from './messages/masks.ts';
 
 export function ArchiveMasks({ name, onClose }: { readonly name: string; onClose(): void }): ReactNode {

@@ -43,6 +43,28 @@ export function isIndexing(error: Error | null): boolean {
 /** True if an edit is in the store, and only what follows it has failed. */
 export const wasSaved = (error: Error): boolean => error instanceof ApiError && error.isSaved;
 
+const interrupted = new WeakSet<Error>();
+
+/** True if the request came after others of its action, which were saved. */
+export const isPartial = (error: Error): boolean => interrupted.has(error);
+
+/** For an action that takes several requests. It ends at the first failure. */
+export function inTurn<Step, Result>(
+  steps: readonly Step[],
+  send: (step: Step, done: number) => Promise<Result>,
+): Promise<Result[]> {
+  return Array.fromAsync(steps, (step, done) =>
+    send(step, done).catch((error: Error) => {
+      if (done > 0) interrupted.add(error);
+      throw error;
+    }),
+  );
+}
+
+export function inChunks<Item>(items: readonly Item[], size: number): Item[][] {
+  return [...Map.groupBy(items, (_, at) => Math.floor(at / size)).values()];
+}
+
 export interface RequestOptions {
   /** The default is POST with a body and GET without. */
   readonly method?: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
@@ -70,5 +92,8 @@ export async function request(url: string, { method, body, headers, signal }: Re
 
 /** `request` for a route that responds with JSON. */
 export async function api<Result>(url: string, options?: RequestOptions): Promise<Result> {
-  return (await request(url, options)).json();
+  return (await request(url, options)).json().catch((error: unknown) => {
+    // The connection was cut within the response.
+    throw error instanceof TypeError ? new ApiError(0) : error;
+  });
 }

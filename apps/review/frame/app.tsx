@@ -3,6 +3,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { useLocation } from 'wouter';
+import { UnseenFailure } from '../ui/failure.tsx';
 import { ErrorBoundary, ErrorState, Loading } from '../ui/states.tsx';
 import { Header } from './header.tsx';
 import { rememberList } from './last-list.ts';
@@ -41,6 +42,7 @@ export function App(): ReactNode {
           </Suspense>
         </ErrorBoundary>
       </main>
+      <UnseenFailure />
     </SessionContext>
   );
 }

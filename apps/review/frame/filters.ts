@@ -14,6 +14,6 @@ export function useFilters<Name extends string>(names: readonly Name[]): Filters
   // Unlike wouter's main hook, this one does not decode the query, which would corrupt a typed percent sign.
   const query = new URLSearchParams(useSearch());
   const values = Object.fromEntries(names.map((name) => [name, query.get(name) ?? ''])) as Record<Name, string>;
-  const all = { organization: query.get('organization'), ...values };
+  const all = { organization: query.get('organization'), only: query.get('only'), ...values };
   return { values, set: (changes, options) => navigate(withQuery(path, { ...all, ...changes }), options) };
 }

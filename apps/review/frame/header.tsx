@@ -1,6 +1,6 @@
 // The bar at the top of every page.
 
-import { useIsFetching } from '@tanstack/react-query';
+import { useIsFetching, useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { Link, useLocation } from 'wouter';
 import { SearchBox } from '../search/search-box.tsx';
@@ -26,6 +26,7 @@ export function Header(): ReactNode {
   const canReview = scopes.includes('review');
   // A list keeps its old rows while those of another filter load. Refreshes in the background show nothing.
   const isLoading = useIsFetching({ predicate: ({ state }) => state.data === undefined }) > 0;
+  const leaving = useMutation({ mutationFn: signOut, meta: { failure: t.stillSignedIn } });
   return (
     <header className="app-header">
       <a className="skip-link" href="#content">
@@ -60,7 +61,7 @@ export function Header(): ReactNode {
       </a>
       <LanguageSwitch />
       {!isLocal && (
-        <Button variant="quiet" onClick={signOut}>
+        <Button variant="quiet" onClick={() => leaving.mutate()}>
           {t.signOut}
         </Button>
       )}
@@ -82,5 +83,6 @@ export function LanguageSwitch(): ReactNode {
 async function signOut(): Promise<void> {
   // Answers to questions quote the minutes.
   sessionStorage.clear();
-  await request('/v1/session', { method: 'DELETE' }).finally(() => location.assign('/'));
+  await request('/v1/session', { method: 'DELETE' });
+  location.assign('/');
 }

@@ -6,6 +6,7 @@ export const messages = defineMessages({
     navigation: 'Main',
     organization: 'Show one organisation',
     allOrganizations: 'All organisations',
+    notApplied: 'The choice does not apply to this page',
     skip: 'Skip to content',
     tabs: { meetings: 'Meetings', decisions: 'Decisions', people: 'People', manage: 'Manage' },
     pages: {
@@ -25,6 +26,7 @@ export const messages = defineMessages({
     readOnly: 'Read-only',
     help: 'Help',
     signOut: 'Sign out',
+    stillSignedIn: 'You are still signed in.',
     signIn: 'Sign in',
     key: 'Server key',
     signInHelp:
@@ -38,6 +40,7 @@ export const messages = defineMessages({
     navigation: 'Hovedmenu',
     organization: 'Vis én organisation',
     allOrganizations: 'Alle organisationer',
+    notApplied: 'Valget gælder ikke for denne side',
     skip: 'Gå til indhold',
     tabs: { meetings: 'Møder', decisions: 'Beslutninger', people: 'Personer', manage: 'Administrér' },
     pages: {
@@ -62,6 +65,7 @@ export const messages = defineMessages({
     readOnly: 'Kun læseadgang',
     help: 'Hjælp',
     signOut: 'Log ud',
+    stillSignedIn: 'Du er stadig logget ind.',
     signIn: 'Log ind',
     key: 'Servernøgle',
     signInHelp:

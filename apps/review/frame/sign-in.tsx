@@ -1,7 +1,9 @@
 // The form that exchanges a server key for a session.
+
 import { useMutation } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { ApiError } from './api.ts';
 import { LanguageSwitch } from './header.tsx';
 import { useMessages } from './language.tsx';
@@ -14,7 +16,7 @@ export function SignIn(): ReactNode {
   const [key, setKey] = useState('');
   // Reloading drops what an earlier session, perhaps with more scopes, left in the cache.
   const { mutate, error, isPending } = useMutation({ mutationFn: signIn, onSuccess: () => location.reload() });
-  const reasons: Readonly<Record<number, string>> = { 0: t.offline, 401: t.unknownKey, 403: t.wrongScope };
+  const reasons: Readonly<Record<number, string>> = { 401: t.unknownKey, 403: t.wrongScope };
   useTitle(t.signIn);
   return (
     <main className="sign-in">
@@ -31,11 +33,7 @@ export function SignIn(): ReactNode {
             onChange={(event) => setKey(event.target.value)}
           />
         </label>
-        {error instanceof ApiError && (
-          <p role="alert" className="notice danger">
-            {reasons[error.status] ?? error.message}
-          </p>
-        )}
+        <Failure error={error} reason={error instanceof ApiError && (reasons[error.status] ?? false)} />
         <div className="row spread">
           <Button type="submit" variant="primary" disabled={isPending}>
             {t.signIn}

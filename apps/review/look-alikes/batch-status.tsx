@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import type { BatchState } from './batch.ts';
 import { lookAlikeMessages } from './messages.ts';
 

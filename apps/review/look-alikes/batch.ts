@@ -4,7 +4,7 @@ import { useRef, useState } from 'react';
 import type { BatchRequest } from '#apps/server/routes/look-alikes.ts';
 import type { PromptRequest } from '#apps/server/routes/prompts.ts';
 import type { Batch, BatchMark, BatchResult, LookAlike } from '#schemas/edits/look-alikes.ts';
-import { api } from '../frame/api.ts';
+import { api, inTurn } from '../frame/api.ts';
 
 type Request = BatchRequest | Extract<PromptRequest, { action: 'open' }>;
 
@@ -13,9 +13,9 @@ export interface BatchState {
   readonly progress: { readonly done: number; readonly total: number } | null;
   readonly result: (BatchResult & { readonly isUndo: boolean }) | undefined;
   readonly error: Error | null;
-  /** Resolves when all are done or stopped, also after an error. */
-  run(requests: readonly Request[]): Promise<void>;
-  undo(batches: readonly Pick<Batch, 'id' | 'documents'>[]): Promise<void>;
+  /** Resolves when all are done or stopped, and to false after an error. */
+  run(requests: readonly Request[]): Promise<boolean>;
+  undo(batches: readonly Pick<Batch, 'id' | 'documents'>[]): Promise<boolean>;
   stop(): void;
   reset(): void;
 }
@@ -47,15 +47,15 @@ export function useBatch(): BatchState {
     async mutationFn(requests: readonly Request[]) {
       const sum: BatchResult = { places: 0, skipped: 0, failed: [] };
       isStopped.current = false;
-      for (const [i, body] of requests.entries()) {
-        if (isStopped.current) break;
+      await inTurn(requests, async (body, i) => {
+        if (isStopped.current) return;
         setDone(i);
         const route = body.action === 'open' ? '/v1/privacy-prompts' : '/v1/look-alikes';
         const { places, skipped, failed } = await api<BatchResult>(route, { body });
         sum.places += places;
         sum.skipped += skipped;
         sum.failed.push(...failed);
-      }
+      });
       return { ...sum, isUndo: requests[0]?.action === 'undo' };
     },
     async onSettled() {
@@ -64,7 +64,7 @@ export function useBatch(): BatchState {
     },
   });
   const run: BatchState['run'] = (requests) =>
-    new Promise((resolve) => mutate(requests, { onSettled: () => resolve() }));
+    new Promise((resolve) => mutate(requests, { onSettled: (_, failure) => resolve(!failure) }));
   return {
     progress: isPending ? { done, total: variables.length } : null,
     result: data,

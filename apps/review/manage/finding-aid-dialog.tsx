@@ -7,9 +7,9 @@ import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { useTerm } from '../ui/term.tsx';
 import { messages } from './messages.ts';
-import { Failure } from './notices.tsx';
 
 export function FindingAidDialog({ sheet, onClose }: { readonly sheet: File; onClose(): void }): ReactNode {
   const { findingAid: t, cancel } = useMessages(messages);

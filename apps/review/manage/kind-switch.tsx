@@ -10,8 +10,8 @@ import { useCatalogue } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
-import { Failure } from './notices.tsx';
 
 /** The catalogue may overrule the record, unless a user has given the kind. */
 export function useKind({ id, file, documentKind, supplied }: MinutesRecord): DocumentKind {

@@ -9,10 +9,10 @@ import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { type Candidate, type CandidatesProps, PeopleCandidates } from './candidates.tsx';
 import { messages } from './messages.ts';
-import { Failure } from './notices.tsx';
 
 interface MergeProps {
   /** What is merged instead of people. It cannot be renamed. */

@@ -11,7 +11,6 @@ export const messages = defineMessages({
     add: 'Add files',
     waiting: (count: number) => `${counted(count, 'question waits', 'questions wait')} for your answer under Manage`,
     cancel: 'Cancel',
-    failed: 'That did not work.',
     otherVersions: {
       erased: 'Its drafts and the files that it replaced are erased too:',
       withheld: 'Earlier versions of the same meeting stay, but are withheld from the public:',
@@ -93,7 +92,6 @@ export const messages = defineMessages({
     add: 'Tilføj filer',
     waiting: (count) => `${count} spørgsmål venter på dit svar under Administrér`,
     cancel: 'Annullér',
-    failed: 'Det lykkedes ikke.',
     otherVersions: {
       erased: 'Udkast til det og de filer, det erstattede, slettes også:',
       withheld: 'Tidligere udgaver af samme møde bliver, men holdes tilbage fra offentligheden:',

@@ -10,9 +10,10 @@ import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { terms } from '../ui/terms.ts';
 import { messages } from './messages.ts';
-import { Failure, OtherVersions } from './notices.tsx';
+import { OtherVersions } from './notices.tsx';
 
 const fields = ['organization', 'body', 'date', 'shelfMark', 'sourceUrl'] as const;
 

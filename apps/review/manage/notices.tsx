@@ -1,26 +1,12 @@
-// Notices that the dialogs share: a refused change, and other versions that a change does not reach.
+// Names the other versions that a change does not reach.
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { OtherVersion } from '#catalogue/versions/other-versions.ts';
-import { ApiError, wasSaved } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
-import { messages as shared } from '../ui/messages.ts';
 import { messages } from './messages.ts';
-
-export function Failure({ error }: { readonly error: Error | null }): ReactNode {
-  const t = useMessages(messages);
-  const { unreachable, savedOnly } = useMessages(shared);
-  if (error === null) return null;
-  return (
-    <p role="alert" className="notice danger">
-      <strong>{wasSaved(error) ? savedOnly : t.failed}</strong>{' '}
-      {error instanceof ApiError && error.status === 0 ? unreachable[0] : <span lang="en">{error.message}</span>}
-    </p>
-  );
-}
 
 interface OtherVersionsProps {
   readonly file: string;

@@ -11,9 +11,10 @@ import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
-import { Failure, OtherVersions } from './notices.tsx';
+import { OtherVersions } from './notices.tsx';
 
 interface RemovalProps {
   readonly record: MinutesRecord;

@@ -4,13 +4,13 @@ import { type ReactNode, useState } from 'react';
 import type { ListedDocument } from '#catalogue/browse/documents.ts';
 import { factMessages } from '../document/messages/facts.ts';
 import { detailMessages } from '../document/messages/panels.ts';
-import { api } from '../frame/api.ts';
+import { type ApiError, api, inTurn } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
 import { Field, KindField } from './metadata-dialog.tsx';
-import { Failure } from './notices.tsx';
 
 interface SelectionProps {
   readonly documents: readonly ListedDocument[];
@@ -29,13 +29,13 @@ export function SelectionDialog({ documents, onSaved, onClose }: SelectionProps)
     async mutationFn(form: FormData) {
       const body = Object.fromEntries(form);
       const failures: string[] = [];
-      for (const [index, [file, name]] of [...files].entries()) {
+      await inTurn([...files], ([file, name], index) => {
         setDone(index);
-        await api(`/v1/documents/${file}/metadata`, { method: 'PATCH', body }).catch(({ message }) =>
-          failures.push(`${name}: ${message}`),
-        );
-      }
-      void client.invalidateQueries();
+        return api(`/v1/documents/${file}/metadata`, { method: 'PATCH', body }).catch((error: ApiError) => {
+          if (error.status === 0) throw error;
+          failures.push(`${name}: ${error.message}`);
+        });
+      }).finally(() => void client.invalidateQueries());
       if (failures.length > 0) throw new Error(failures.join(' '));
     },
   });

@@ -4,6 +4,7 @@ import { type ReactNode, useEffect } from 'react';
 import { Link, Redirect } from 'wouter';
 import type { MeetingSummary } from '#catalogue/browse/summary.ts';
 import { FactDialog } from '../decisions/reader.tsx';
+import { VersionsNote } from '../document/versions/versions.tsx';
 import { ApiError } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFilters } from '../frame/filters.ts';
@@ -51,6 +52,7 @@ function Summary({ id, summary }: { readonly id: string; readonly summary: Meeti
           {canReview ? t.edit : t.read}
         </Link>
       </div>
+      <VersionsNote id={summary.id} />
       {partlyRead && <p className="notice warning">{t.unread}</p>}
       <Attendance attendance={summary.attendance} />
       <Items items={items} linked={linked} onOpen={(document, fact) => set({ document, fact })} />

@@ -11,11 +11,11 @@ import { useMessages } from '../frame/language.tsx';
 import { type Parameters, withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
-import { Failure } from '../manage/notices.tsx';
 import { CompareLink } from '../search/compare-page.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { EmptyState, QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
 

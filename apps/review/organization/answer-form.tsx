@@ -3,8 +3,8 @@ import { type ReactNode, useState } from 'react';
 import type { ProposalList } from '#apps/server/catalogue/organization-routes.ts';
 import type { Proposal } from '#catalogue/links/edits/proposals.ts';
 import { useMessages } from '../frame/language.tsx';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { type BodyChanges, BodyList, nameAfter } from './body-list.tsx';
 import { organizationMessages } from './messages.ts';
 import type { useOrganizationEdit } from './requests.ts';
@@ -66,7 +66,7 @@ export function AnswerForm({ main, list: { proposals, latest }, edit }: FormProp
           <legend>{t.others}</legend>
           <div>
             <Button
-              variant="primary"
+              variant={isOnly || ticked.length > 0 ? 'primary' : 'default'}
               aria-disabled={isPending}
               onClick={() => confirm(areSomeTicked ? parts : [...new Set([main, ...proposals])])}
             >

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import type { MinutesRecord } from '#schemas/record.ts';
 import { useMessages } from '../frame/language.tsx';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { organizationMessages } from './messages.ts';
 import { useOrganizationEdit, useSeries } from './requests.ts';
 

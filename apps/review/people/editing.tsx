@@ -9,9 +9,9 @@ import { api } from '../frame/api.ts';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
 
 const url = '/v1/roster';

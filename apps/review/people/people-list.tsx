@@ -58,6 +58,7 @@ export function PeopleList(): ReactNode {
       </p>
       <div className="card stack">
         <FilterField label={t.filter} value={values.q} onChange={(q) => set({ q }, { replace: true })} />
+        {query.data?.some(({ unknownMovers }) => unknownMovers) && <p className="notice warning">* {t.mayBeTooLow}</p>}
         <PagedList query={query} empty={<EmptyState title={t.nobody}>{t.nobodyHelp}</EmptyState>}>
           {(people) => (
             <table className="table people-table">
@@ -137,9 +138,9 @@ export function PeopleList(): ReactNode {
                             </Link>
                           ) : (
                             <span className="muted">–</span>
-                          )}{' '}
+                          )}
                           {role === 'moved' && unknownMovers > 0 && (
-                            <Badge tone="warning">{t.unknownMovers(unknownMovers)}</Badge>
+                            <span title={t.unknownMovers(unknownMovers)}> *</span>
                           )}
                         </td>
                       ))}

@@ -3,11 +3,11 @@ import '../manage/manage.css';
 import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import type { AnswerChange, AnswerReport, AnswerRequest } from '#schemas/edits/publication-answer.ts';
-import { api } from '../frame/api.ts';
+import { api, inChunks, inTurn } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
 
 interface AnswerProps {
@@ -30,9 +30,7 @@ async function saveAnswer(files: AnswerProps['files'], answer: AnswerChange | un
     return report.stillRestricted?.flatMap((each) => each.files) ?? report.papersWithOtherAnswer ?? [];
   };
   if ('answered' in files) return save({ answered: files.answered });
-  const papers: string[] = [];
-  for (let start = 0; start < files.length; start += idsPerRequest)
-    papers.push(...(await save({ documents: files.slice(start, start + idsPerRequest) })));
+  const papers = (await inTurn(inChunks(files, idsPerRequest), (documents) => save({ documents }))).flat();
   // A paper may be in a later request than its minutes.
   return [...new Set(papers).difference(new Set(files))];
 }

@@ -10,9 +10,9 @@ import { api, request } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
-import { Failure } from '../manage/notices.tsx';
 import { ProgressBar, pollInterval } from '../teach/progress.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
 import { SiteFields } from './site-fields.tsx';
@@ -52,6 +52,11 @@ export function Builds(): ReactNode {
         )}
       </QueryState>
       <BuildForm list={data} body={{ kind: 'export', format, all, ...office }}>
+        {data?.dataset && (
+          <p className="muted">
+            {t.datasetPlace} <code>{data.dataset}</code>
+          </p>
+        )}
         <select
           aria-label={t.format}
           value={format}
@@ -68,11 +73,6 @@ export function Builds(): ReactNode {
           <input type="checkbox" checked={all} required={format === 'bagit'} onChange={() => setAll(!all)} />
           {t.all}
         </label>
-        {data?.dataset && (
-          <p className="muted">
-            {t.datasetPlace} <code>{data.dataset}</code>
-          </p>
-        )}
       </BuildForm>
     </div>
   );

@@ -16,6 +16,7 @@ import { links } from '../frame/links.ts';
 import { ProgressBar } from '../teach/progress.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Reason } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
 
 export interface Selected {
@@ -39,7 +40,7 @@ export function ClearDialog({ op, documents, onClose }: ClearProps): ReactNode {
   const t = useMessages(messages);
   const format = useFormat();
   const [isCareful, setCareful] = useState(true);
-  const [results, setResults] = useState<readonly (Selected & { readonly obstacle: string | null })[]>([]);
+  const [results, setResults] = useState<readonly (Selected & { readonly obstacle: string | Error | null })[]>([]);
   const isOpen = useRef(false);
   useEffect(() => {
     isOpen.current = true;
@@ -51,9 +52,7 @@ export function ClearDialog({ op, documents, onClose }: ClearProps): ReactNode {
     async mutationFn() {
       for (const selected of documents) {
         if (!isOpen.current) return;
-        const obstacle = await { clear, withdraw, release }
-          [op](selected, isCareful)
-          .catch((error: Error) => error.message);
+        const obstacle = await { clear, withdraw, release }[op](selected, isCareful).catch((error: Error) => error);
         setResults((earlier) => [...earlier, { ...selected, obstacle }]);
       }
     },
@@ -74,7 +73,7 @@ export function ClearDialog({ op, documents, onClose }: ClearProps): ReactNode {
         {left.map(({ id, name, date, obstacle }) => (
           <p key={id} className="notice warning">
             <Link href={links.document(id)}>{format.meeting(name, date)}</Link>:{' '}
-            {t.obstacles[obstacle ?? ''] ?? obstacle}
+            {obstacle instanceof Error ? <Reason error={obstacle} /> : (t.obstacles[obstacle ?? ''] ?? obstacle)}
           </p>
         ))}
         <div className="row">

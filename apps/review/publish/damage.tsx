@@ -3,8 +3,8 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
 
 export function Damage({ children }: { readonly children: ReactNode }): ReactNode {

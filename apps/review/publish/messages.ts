@@ -110,7 +110,7 @@ export const messages = defineMessages({
       people: 'Add a page for each member, with attendance and votes',
     },
     siteFolder: 'It is written to',
-    datasetPlace: 'The server keeps a dataset of all that the public may see in',
+    datasetPlace: 'The server also keeps a dataset of the public documents up to date, in',
     format: 'Format',
     formats: {
       xlsx: 'Spreadsheet (Excel)',
@@ -246,7 +246,7 @@ export const messages = defineMessages({
       people: 'Tilføj en side for hvert medlem, med fremmøde og stemmer',
     },
     siteFolder: 'Den skrives til',
-    datasetPlace: 'Serveren ajourfører et datasæt med alt, hvad offentligheden må se, i',
+    datasetPlace: 'Serveren ajourfører også et datasæt med de offentlige dokumenter i',
     format: 'Format',
     formats: {
       xlsx: 'Regneark (Excel)',

@@ -85,7 +85,11 @@ function Row({ row, search }: { readonly row: ComparedOrganization; readonly sea
   const [{ compare: t, count }, format] = [useMessages(messages), useFormat()];
   const { organization, meetings, from, to, hits, outcomes, uncertain, first, latest } = row;
   const linked = (content: ReactNode, more?: Parameters): ReactNode =>
-    organization ? <Link href={withQuery('/search', { ...search, organization, ...more })}>{content}</Link> : content;
+    organization ? (
+      <Link href={withQuery('/search', { ...search, only: organization, ...more })}>{content}</Link>
+    ) : (
+      content
+    );
   return (
     <tr>
       <th scope="row">{organization ?? t.unnamed}</th>

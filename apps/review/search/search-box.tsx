@@ -11,7 +11,7 @@ import { messages } from './messages.ts';
 export function SearchBox(): ReactNode {
   const t = useMessages(messages);
   const [path, navigate] = useLocation();
-  const { values } = useFilters(['q', 'sort', 'organization', ...filterNames]);
+  const { values } = useFilters(['q', 'sort', 'organization', 'only', ...filterNames]);
   const current = ['/search', '/compare'].includes(path) ? values : undefined;
   const query = current?.q;
   const [typed, setTyped] = useState('');

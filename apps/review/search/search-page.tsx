@@ -12,6 +12,7 @@ import { useFilters } from '../frame/filters.ts';
 import { useMessages, useSpreadsheetLocale } from '../frame/language.tsx';
 import { links, type Parameters, withQuery } from '../frame/links.ts';
 import { useOrganization } from '../frame/organization.ts';
+import { OnlyOrganization } from '../frame/organization-switch.tsx';
 import { useCan } from '../frame/session.ts';
 import { useTitle } from '../frame/title.ts';
 import { FollowButton } from '../news/followed.tsx';
@@ -58,6 +59,7 @@ export function SearchPage(): ReactNode {
                   ? t.nearestCount(nearest)
                   : `${facets.truncated ? t.over : ''} ${t.count(facets.total)}`)}
             </span>
+            <OnlyOrganization />
             <ActiveFacets facets={facets} filters={filters} />
             <FollowButton parameters={all} />
             <CompareLink parameters={all} />

@@ -1,4 +1,5 @@
 // Shows whether the OCR models are installed, with a button that downloads them.
+
 import { type UseQueryResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import type { OcrModels } from '#apps/server/routes/ocr-models.ts';
@@ -6,6 +7,7 @@ import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useCan } from '../frame/session.ts';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { QueryState } from '../ui/states.tsx';
 import { messages } from './messages.ts';
 
@@ -37,7 +39,7 @@ function Download({ models: { status, bytes, totalBytes, problem } }: { readonly
     mutationFn: () => api<OcrModels>(url, { method: 'POST' }),
     onSuccess: (models) => client.setQueryData(queryKey, models),
   });
-  const failure = start.error?.message ?? problem;
+  const failure = start.error ?? (problem ? new Error(problem) : null);
   const progress = t.downloading(megabytes(bytes), megabytes(totalBytes));
   return (
     <div>
@@ -54,11 +56,7 @@ function Download({ models: { status, bytes, totalBytes, problem } }: { readonly
           {t.download(megabytes(totalBytes))}
         </Button>
       )}
-      {status === 'missing' && failure && (
-        <p role="alert" className="notice danger">
-          {t.failed} <span lang="en">{failure}</span>
-        </p>
-      )}
+      {status === 'missing' && <Failure error={failure} title={t.failed} />}
     </div>
   );
 }

@@ -4,12 +4,12 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
 import type { Side } from '#catalogue/browse/kinds.ts';
 import type { SortingReport } from '#operations/tasks/documents/catalogued.ts';
-import { api } from '../frame/api.ts';
+import { api, inChunks, inTurn } from '../frame/api.ts';
 import { useFilters } from '../frame/filters.ts';
 import { useMessages } from '../frame/language.tsx';
 import { useTitle } from '../frame/title.ts';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { FilterField } from '../ui/filter-field.tsx';
 import { FileGroupList, type Selected } from './file-groups.tsx';
 import { messages } from './messages.ts';
@@ -32,14 +32,15 @@ export function SortPage(): ReactNode {
     async mutationFn(moves: readonly { readonly ids: readonly string[]; readonly side: Side }[]) {
       const failures: string[] = [];
       setDone(0);
-      for (const { ids, side } of moves)
-        for (let start = 0; start < ids.length; start += filesPerRequest) {
-          const documents = ids.slice(start, start + filesPerRequest);
-          const { failed } = await api<SortingReport>('/v1/sorting', { body: { documents, side } });
-          failures.push(...failed.map(({ id, message }) => `${selected.get(id)?.name}: ${message}`));
-          setDone((count) => count + documents.length);
-          setSelected((all) => new Map([...all].filter(([id]) => !documents.includes(id))));
-        }
+      const bodies = moves.flatMap(({ ids, side }) =>
+        inChunks(ids, filesPerRequest).map((documents) => ({ documents, side })),
+      );
+      await inTurn(bodies, async (body) => {
+        const { failed } = await api<SortingReport>('/v1/sorting', { body });
+        failures.push(...failed.map(({ id, message }) => `${selected.get(id)?.name}: ${message}`));
+        setDone((count) => count + body.documents.length);
+        setSelected((all) => new Map([...all].filter(([id]) => !body.documents.includes(id))));
+      });
       if (failures.length > 0) throw new Error(failures.join(' '));
     },
     // The button that has the focus disappears with the selection.

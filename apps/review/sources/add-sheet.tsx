@@ -1,8 +1,8 @@
 // Adds the sources of a sheet.
 import type { ReactNode } from 'react';
 import { useMessages } from '../frame/language.tsx';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
 import { useChange } from './requests.ts';
 

@@ -4,11 +4,11 @@ import { type ReactNode, useState } from 'react';
 import { isSource, type ShownPlace, withMeetings } from '#schemas/updates.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
-import { Failure } from '../manage/notices.tsx';
 import { messages as answerMessages } from '../publication/messages.ts';
 import { ProgressBar } from '../teach/progress.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { AddSheet } from './add-sheet.tsx';
 import { AddSource } from './add-source.tsx';
 import { messages } from './messages.ts';
@@ -32,11 +32,7 @@ export function Sources(): ReactNode {
       <PlaceList places={places.filter(isSource)} />
       {outputs.length > 0 && <h3>{t.outputs}</h3>}
       <PlaceList places={outputs} />
-      {error && !running && (
-        <p role="alert" className="notice danger">
-          <strong>{t.failed}</strong> <span lang="en">{error}</span>
-        </p>
-      )}
+      {error && !running && <Failure error={new Error(error)} title={t.failed} />}
       <Failure error={start.error} />
       {running && (
         <ProgressBar label={`${t.updating} ${progress?.place ?? ''}`} progress={progress?.total ? progress : null} />

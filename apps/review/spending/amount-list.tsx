@@ -5,7 +5,6 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { AmountPage, ListedAmount } from '#catalogue/browse/spending.ts';
 import type { Coverage, SpendingYears } from '#catalogue/browse/spending-schema.ts';
-import type { CorrectionState } from '#schemas/edits/correction.ts';
 import { Operative } from '../cases/operative.tsx';
 import { useCataloguePages } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
@@ -14,9 +13,9 @@ import { links, withQuery } from '../frame/links.ts';
 import { useCan } from '../frame/session.ts';
 import { LookAlikeNotice } from '../look-alikes/notice.tsx';
 import { useOffer } from '../look-alikes/offer.ts';
-import { Failure } from '../manage/notices.tsx';
 import { Badge } from '../ui/badge.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { PagedList } from '../ui/paged-list.tsx';
 import { EmptyState } from '../ui/states.tsx';
 import { CorrectPayee, CorrectValue } from './correct-sum.tsx';
@@ -29,9 +28,10 @@ import {
   figuresOf,
   Money,
 } from './figures.tsx';
+import { type Change, LatestChange } from './latest-change.tsx';
 import { messages } from './messages.ts';
 import { mayOverlap } from './overlap.ts';
-import { type Partner, saveValue, saveVerdict, type Verdict } from './save-verdict.ts';
+import { type Partner, savePayee, saveValue, saveVerdict, type Verdict } from './save-verdict.ts';
 
 interface AmountListProps extends SpendingYears {
   readonly filters: Readonly<Record<'body' | 'year' | 'currency' | 'status' | 'topic', string>>;
@@ -92,15 +92,17 @@ export function DecisionCards({
   const t = useMessages(messages);
   const query = useAmounts(filters);
   const status = ['confirmed', 'unchecked'].includes(filters.status) ? 'counted' : filters.status;
-  const [saved, setSaved] = useState<CorrectionState | null>(null);
+  const [change, setChange] = useState<Change | null>(null);
+  const saved = change?.saved.at(-1);
   const offer = useOffer(saved?.undoable ? { document: saved.id, number: saved.undoable } : null);
   return (
     <>
+      <LatestChange change={change} status={filters.status} onUndone={() => setChange(null)} />
       <LookAlikeNotice offer={offer} />
       <PagedList query={query} empty={<EmptyState title={t.noAmounts} />}>
         {(amounts) =>
           [...Map.groupBy(amounts, ({ decision }) => decision)].map(([id, own]) => (
-            <DecisionCard key={id} amounts={own} status={status} onSaved={setSaved} />
+            <DecisionCard key={id} amounts={own} status={status} onSaved={setChange} />
           ))
         }
       </PagedList>
@@ -111,7 +113,7 @@ export function DecisionCards({
 interface DecisionCardProps {
   readonly amounts: readonly ListedAmount[];
   readonly status: string;
-  onSaved(state: CorrectionState): void;
+  onSaved(change: Change): void;
 }
 
 function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNode {
@@ -123,7 +125,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
   const { mutate, isPending, error } = useMutation({
     scope: { id: first?.document ?? '' },
     mutationFn: (change: Parameters<typeof saveVerdict>) => saveVerdict(...change),
-    onSuccess: (state) => onSaved(state),
+    onSuccess: (saved, [, action]) => onSaved({ action, saved }),
     onSettled: () => client.invalidateQueries({ queryKey: ['catalogue'] }),
   });
   if (!first) return null;
@@ -158,9 +160,21 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
           {canReview && status === 'left-out' && only?.sameMoney && button(t.countBoth, 'count', only.sameMoney)}
           {canReview && canCount && button(labels.count, 'count')}{' '}
           {canReview && status !== 'left-out' && button(labels.leaveOut, 'leave-out')}{' '}
-          {canReview && status !== 'left-out' && text !== '' && only && <CorrectPayee amount={only} />}{' '}
+          {canReview && status !== 'left-out' && text !== '' && only && (
+            <CorrectPayee
+              amount={only}
+              save={(payee) =>
+                savePayee(only, payee).then((saved) => onSaved({ action: 'payee', saved, payee, currency }))
+              }
+            />
+          )}{' '}
           {canReview && text !== '' && only && !isHeldBack(only) && (
-            <CorrectValue sum={only} save={(value) => saveValue({ ...only, amount: only }, value)} />
+            <CorrectValue
+              sum={only}
+              save={(value) =>
+                saveValue({ ...only, amount: only }, value).then((saved) => onSaved({ action: 'count', saved }))
+              }
+            />
           )}
         </td>
       </tr>

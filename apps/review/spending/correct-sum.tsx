@@ -3,16 +3,20 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ComponentProps, type ReactNode, useState } from 'react';
 import type { ListedAmount } from '#catalogue/browse/spending.ts';
 import { useMessages } from '../frame/language.tsx';
-import { Failure } from '../manage/notices.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
-import { savePayee } from './save-verdict.ts';
 
-export function CorrectPayee({ amount }: { readonly amount: ListedAmount }): ReactNode {
+interface PayeeProps {
+  readonly amount: ListedAmount;
+  save(payee: string | null): Promise<unknown>;
+}
+
+export function CorrectPayee({ amount, save }: PayeeProps): ReactNode {
   const { payee, correctPayee } = useMessages(messages);
-  const save = (typed: string): Promise<unknown> => savePayee(amount, typed || null);
-  return <Correction texts={{ ...correctPayee, label: payee }} sum={amount} initial={amount.payee ?? ''} save={save} />;
+  const texts = { ...correctPayee, label: payee };
+  return <Correction texts={texts} sum={amount} initial={amount.payee ?? ''} save={(typed) => save(typed || null)} />;
 }
 
 interface ValueProps {
@@ -50,7 +54,7 @@ function Correction({ texts: t, sum, initial, field, save }: CorrectionProps): R
     scope: { id: sum.document },
     mutationFn: () => save(typed?.trim() ?? ''),
     onSuccess: () => setTyped(null),
-    onSettled: () => client.invalidateQueries({ queryKey: ['catalogue'] }),
+    onSettled: () => void client.invalidateQueries({ queryKey: ['catalogue'] }),
   });
   return (
     <>

@@ -65,6 +65,14 @@ export const messages = defineMessages({
     allYears: 'All bodies and years',
     noAmounts: 'No such amounts',
     typed: 'Entered by a person, and not printed in the minutes',
+    changed: {
+      count: 'Counted as confirmed.',
+      'leave-out': 'Left out.',
+      payee: 'The sum is now listed under',
+      noPayee: 'The sum now has no payee.',
+      undo: 'Undo',
+      undone: 'Undone.',
+    },
     correctPayee: { open: 'Correct payee', help: 'Leave it empty if nobody is named.', save: 'Save' },
     correctValue: {
       open: 'Correct value',
@@ -145,6 +153,14 @@ export const messages = defineMessages({
     allYears: 'Alle organer og år',
     noAmounts: 'Ingen sådanne beløb',
     typed: 'Indtastet af en person og ikke trykt i referatet',
+    changed: {
+      count: 'Talt med som bekræftet.',
+      'leave-out': 'Udeladt.',
+      payee: 'Beløbet står nu under',
+      noPayee: 'Beløbet har nu ingen modtager.',
+      undo: 'Fortryd',
+      undone: 'Fortrudt.',
+    },
     correctPayee: { open: 'Ret modtager', help: 'Lad feltet stå tomt, hvis ingen er nævnt.', save: 'Gem' },
     correctValue: {
       open: 'Ret beløb',

@@ -118,26 +118,32 @@ export function PayeeAmounts({ payees, scope, chosen, body }: PayeeAmountsProps)
   const currency = chosen.currency || null;
   const payee = payees.find((each) => each.id === id && each.currency === currency);
   const sums = figuresOf(payee);
+  // A payee leaves the list with its last sum.
+  const [known, setKnown] = useState(payee);
+  if (payee && payee.id !== known?.id) setKnown(payee);
+  const name = (payee ?? (known?.id === id ? known : undefined))?.name;
   const years = scope.from === scope.until ? scope.from : `${scope.from}–${scope.until}`;
   return (
     <>
       <div>
         <Link href={withQuery('/spending', scope)}>{t.allPayees}</Link>
-        <h1>{[id === null ? t.noPayee : (payee?.name ?? t.payee), body, years].filter(Boolean).join(', ')}</h1>
+        <h1>{[id === null ? t.noPayee : (name ?? t.payee), body, years].filter(Boolean).join(', ')}</h1>
       </div>
-      <nav className="row spending-lists" aria-label={t.spending}>
-        {figureStatuses.map((status) => (
-          <Link
-            key={status}
-            href={payeeLink({ id, currency }, scope, status)}
-            className="button"
-            aria-current={status === chosen.status}
-          >
-            {t.statuses[status]} <Money value={sums[status]} currency={currency} />
-          </Link>
-        ))}
-        {payee?.id && <Link href={links.decisions({ ...scope, payee: payee.id, kind: 'all' })}>{t.inDecisions}</Link>}
-      </nav>
+      {payee && (
+        <nav className="row spending-lists" aria-label={t.spending}>
+          {figureStatuses.map((status) => (
+            <Link
+              key={status}
+              href={payeeLink({ id, currency }, scope, status)}
+              className="button"
+              aria-current={status === chosen.status}
+            >
+              {t.statuses[status]} <Money value={sums[status]} currency={currency} />
+            </Link>
+          ))}
+          {payee.id && <Link href={links.decisions({ ...scope, payee: payee.id, kind: 'all' })}>{t.inDecisions}</Link>}
+        </nav>
+      )}
       <DecisionCards filters={{ ...scope, ...chosen }} />
     </>
   );

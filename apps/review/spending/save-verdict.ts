@@ -1,69 +1,60 @@
-// Counts amounts of one decision or item, leaves them out, or corrects their value or payee.
+// Counts amounts, leaves them out, or corrects their value or payee. An action saves one correction in each meeting.
 import type { SumToCheck } from '#catalogue/browse/largest-sums.ts';
 import type { ListedAmount } from '#catalogue/browse/spending.ts';
 import type { CorrectionState, Edit } from '#schemas/edits/correction.ts';
 import { saveEdits } from '../document/editing/reread.ts';
-import { ApiError, api } from '../frame/api.ts';
+import { ApiError, api, inTurn } from '../frame/api.ts';
 
 export type Verdict = 'count' | 'leave-out';
+export type Saved = readonly CorrectionState[];
 
 const stateOf = (document: string): Promise<CorrectionState> => api(`/v1/documents/${document}/corrections`);
 
 /** An amount that counts instead of the others, and that is to count as well. */
 export type Partner = Pick<ListedAmount, 'document' | 'decision' | 'position' | 'value'>;
 
-export async function saveVerdict(
-  listed: readonly Partner[],
-  op: Verdict,
-  partner?: Partner,
-): Promise<CorrectionState> {
-  if (partner) await saveVerdict([partner], op);
-  return saveEach(listed, (amount) => ({ op, amount }));
-}
+export const saveVerdict = (listed: readonly Partner[], op: Verdict, partner?: Partner): Promise<Saved> =>
+  saveEach(partner ? [partner, ...listed] : listed, (amount) => ({ op, amount }));
 
-export const savePayee = (listed: Partner, payee: string | null): Promise<CorrectionState> =>
+export const savePayee = (listed: Partner, payee: string | null): Promise<Saved> =>
   saveEach([listed], (fact) => ({ op: 'set', fact, values: { payee } }));
 
-/** Takes amounts of one decision or item, and the edit for the id of each. */
-async function saveEach(listed: readonly Partner[], editOf: (id: string) => Edit): Promise<CorrectionState> {
-  const state = await stateOf(listed[0]?.document ?? '');
-  const owner = state.record.items
-    .flatMap((item) => [item, ...item.decisions])
-    .find(({ id }) => listed[0]?.decision === `${state.id}.${id}`);
-  if (!owner || listed.some(({ position, value }) => owner.amounts?.[position - 1]?.value !== value))
-    throw new ApiError(409, { code: 'reread' });
-  return saveEdits(
-    state,
-    listed.map(({ position }) => editOf(`${owner.id}.m${position}`)),
-  );
+/** Takes the edit for the id of each amount. */
+function saveEach(listed: readonly Partner[], editOf: (id: string) => Edit): Promise<Saved> {
+  return inTurn([...Map.groupBy(listed, ({ document }) => document)], async ([document, amounts]) => {
+    const state = await stateOf(document);
+    const owners = state.record.items.flatMap((item) => [item, ...item.decisions]);
+    const edits = amounts.map(({ decision, position, value }) => {
+      const owner = owners.find(({ id }) => decision === `${state.id}.${id}`);
+      if (owner?.amounts?.[position - 1]?.value !== value) throw new ApiError(409, { code: 'reread' });
+      return editOf(`${owner.id}.m${position}`);
+    });
+    return saveEdits(state, edits);
+  });
 }
 
 type Sum = Pick<SumToCheck, 'amount' | 'document' | 'start' | 'end'>;
 
-export async function saveSum({ amount, document, start, end }: Sum, counts: boolean): Promise<CorrectionState> {
-  const op = counts ? 'count' : 'leave-out';
-  if (amount) return saveVerdict([amount], op, (counts && amount.reason && amount.sameMoney) || undefined);
-  const selection = { start: start ?? 0, end: end ?? 0 };
-  return saveEdits(await stateOf(document), [{ op, selection }]);
+const saveSelected = async ({ document, start, end }: Sum, edit: { op: Verdict; value?: number }): Promise<Saved> => [
+  await saveEdits(await stateOf(document), [{ ...edit, selection: { start: start ?? 0, end: end ?? 0 } }]),
+];
+
+export function saveSum(sum: Sum, counts: boolean): Promise<Saved> {
+  const [{ amount }, op] = [sum, counts ? 'count' : 'leave-out'] as const;
+  if (!amount) return saveSelected(sum, { op });
+  return saveVerdict([amount], op, (counts && amount.reason && amount.sameMoney) || undefined);
 }
 
-/** Counts the sum with another value. Counting comes first, since it gives a sum outside the decisions its id. */
-export async function saveValue(sum: Sum, value: number): Promise<CorrectionState[]> {
-  const counted = await saveSum(sum, true);
-  const [added] = counted.record.items
-    .flatMap(({ decisions }) => decisions)
-    .flatMap(({ id, amounts }) =>
-      amounts.flatMap(({ evidence }, at) => (evidence?.[0]?.start === sum.start ? `${id}.m${at + 1}` : [])),
-    );
-  const fact = sum.amount?.id.slice(sum.document.length + 1) ?? added;
-  if (fact === undefined) throw new ApiError(409, { code: 'reread' });
-  const corrected = await saveEdits(counted, [{ op: 'set', fact, values: { value } }]);
-  // Without an outcome, only a verdict on the new value makes it count.
-  if (sum.amount?.outcome !== 'unknown') return [counted, corrected];
-  return [counted, corrected, await saveEdits(corrected, [{ op: 'count', amount: fact }])];
-}
+/** Counts the sum with another value. */
+export const saveValue = (sum: Sum, value: number): Promise<Saved> =>
+  sum.amount
+    ? saveEach([sum.amount], (amount) => ({ op: 'count', amount, value }))
+    : saveSelected(sum, { op: 'count', value });
 
-export async function undoSum(saved: readonly CorrectionState[]): Promise<void> {
-  for (const { id, undoable } of saved.toReversed())
-    if (undoable !== null) await saveEdits(await stateOf(id), [{ op: 'undo', number: undoable }]);
-}
+/** It can be repeated after a failure. */
+export const undoSum = (saved: Saved): Promise<unknown> =>
+  inTurn(saved.toReversed(), async ({ id, undoable }) => {
+    const now = await stateOf(id);
+    const entry = now.corrections.find(({ number, state }) => number === undoable && state !== 'undone');
+    if (entry) await saveEdits(now, [{ op: 'undo', number: entry.number }]);
+  });

@@ -1,4 +1,5 @@
 // Follows a job from learning through its preview to the updated documents.
+
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect } from 'react';
 import { Link } from 'wouter';
@@ -7,6 +8,7 @@ import { api } from '../frame/api.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { ErrorState, Loading } from '../ui/states.tsx';
 import { Changes } from './changes.tsx';
 import { DocumentChoices, useChoice } from './leave-out.tsx';
@@ -66,7 +68,7 @@ export function Job({ id }: { readonly id: string }): ReactNode {
           {state === 'applied' && <RollBack profile={preview} />}
         </Summary>
       )}
-      {failure && <ErrorState error={failure} />}
+      <Failure error={failure || null} />
       {isRunning(state) && <ProgressBar label={t.states[state]} progress={progress} />}
       {state === 'ready' && isWorse && (
         <p role="alert" className="notice warning">

@@ -7,7 +7,7 @@ import { api } from '../frame/api.ts';
 import { useMessages } from '../frame/language.tsx';
 import { Button } from '../ui/button.tsx';
 import { Dialog } from '../ui/dialog.tsx';
-import { ErrorState } from '../ui/states.tsx';
+import { Failure } from '../ui/failure.tsx';
 import { messages } from './messages.ts';
 
 export function RollBack({ profile }: { readonly profile: Pick<Preview, 'name' | 'hash'> }): ReactNode {
@@ -24,7 +24,8 @@ export function RollBack({ profile }: { readonly profile: Pick<Preview, 'name' |
       {isAsking && (
         <Dialog title={t.rollBackTitle(profile.name)} onClose={() => setAsking(false)}>
           <div className="stack">
-            {error ? <ErrorState error={error} /> : <p>{t.rollBackText}</p>}
+            <p>{t.rollBackText}</p>
+            <Failure error={error} />
             <div className="row">
               <Button variant="primary" disabled={isPending} onClick={() => mutate()}>
                 {t.rollBack}

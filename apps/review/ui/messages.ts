@@ -10,6 +10,10 @@ export const messages = defineMessages({
     loading: 'Loading…',
     retry: 'Try again',
     failed: 'Something went wrong',
+    notDone: 'That did not work.',
+    partlySaved: 'Only a part was saved. Try again to save the rest.',
+    reread:
+      'The model or a newly learned profile has just changed these facts. You now see the new ones: check them and try again.',
     savedOnly: 'Your change is saved, but does not show yet. Do not repeat it.',
     invalid: 'Check what you entered',
     unreachable: ['The server is not responding', 'Check that minutebook is still running.'],
@@ -24,6 +28,10 @@ export const messages = defineMessages({
     loading: 'Indlæser…',
     retry: 'Prøv igen',
     failed: 'Noget gik galt',
+    notDone: 'Det lykkedes ikke.',
+    partlySaved: 'Kun en del blev gemt. Prøv igen for at gemme resten.',
+    reread:
+      'Modellen eller en nyindlært profil har netop ændret disse oplysninger. Du ser nu de nye: Kontrollér dem, og prøv igen.',
     savedOnly: 'Din ændring er gemt, men vises ikke endnu. Gentag den ikke.',
     invalid: 'Kontrollér det indtastede',
     unreachable: ['Serveren svarer ikke', 'Kontrollér, at minutebook stadig kører.'],

@@ -1,8 +1,10 @@
 // Routes that give the check-up of the archive, and settle or dismiss a doubt. They have no public view.
 
+import { isDeepStrictEqual } from 'node:util';
 import * as z from 'zod';
 import { warningList, warningsQuery } from '#catalogue/browse/warnings.ts';
-import { checkUp, undo } from '#catalogue/check-up/schema.ts';
+import { checkUp, type Undo, undo } from '#catalogue/check-up/schema.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { organizationFilter } from '#schemas/organization.ts';
 import type { App, ServerContext } from '../app.ts';
 import { authorOf } from '../auth/hook.ts';
@@ -30,7 +32,12 @@ const doubtRequest = z.discriminatedUnion('action', [
 ]);
 export type DoubtRequest = z.infer<typeof doubtRequest>;
 
+/** For each author. */
+const keptAnswers = 100;
+
 export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
+  const answers = new Map<string, Undo[]>();
+  const answersOf = (author: string): Undo[] => answers.get(author) ?? [];
   addTaskRoute(app, archive, {
     url: '/v1/check-up',
     summary: 'What was understood of the archive, and the doubts with the widest effect',
@@ -70,8 +77,20 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
       const saved = await (body.action === 'dismiss'
         ? archive.run('dismissDoubt', { id: params.id, similar: body.similar, allWordings: body.allWordings })
         : archive.run('settleDoubt', { id: params.id, answer: body.answer, author: authorOf(request) }));
+      answers.set(authorOf(request), [...answersOf(authorOf(request)), saved.undo].slice(-keptAnswers));
       return body.withUndo ? saved.undo : reply.code(204).send();
     },
+  );
+  app.get(
+    '/v1/check-up/undo',
+    {
+      config: { scope: 'review' },
+      schema: {
+        summary: 'What takes back your latest answer since the server started',
+        response: { 200: z.object({ latest: undo.optional() }), ...errorResponses },
+      },
+    },
+    async (request) => ({ latest: answersOf(authorOf(request)).at(-1) }),
   );
   app.post(
     '/v1/check-up/undo',
@@ -84,7 +103,18 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
       },
     },
     async (request, reply) => {
-      await archive.run('undoAnswer', { ...request.body, author: authorOf(request) });
+      const [{ body }, author] = [request, authorOf(request)];
+      const forget = (): unknown =>
+        answers.set(
+          author,
+          answersOf(author).filter((each) => !isDeepStrictEqual(each, body)),
+        );
+      await archive.run('undoAnswer', { ...body, author }).catch((error: unknown) => {
+        // A later edit has replaced the answer.
+        if (error instanceof MinutebookError && error.code === 'conflict') forget();
+        throw error;
+      });
+      forget();
       return reply.code(204).send();
     },
   );

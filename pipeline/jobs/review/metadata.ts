@@ -15,6 +15,7 @@ import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { metadataState, type Supplied } from '#schemas/edits/supplied.ts';
 import type { ErrorCode } from '#schemas/failure.ts';
 import type { Rebuilder } from '../workers/rebuild.ts';
+import { checkYear } from './typed-date.ts';
 
 export type StoredFile = Required<Omit<NamedFile, 'pages' | 'folder' | 'isOptional'>>;
 
@@ -81,6 +82,7 @@ export async function setMetadata(
   values: Supplied,
   { store, rebuilder, ...dropped }: UpdateOptions,
 ): Promise<number | undefined> {
+  checkYear(values.date);
   const input = await appendInput(store, fileId, (inputs) => nextInput(inputs, { fromPath: {}, values }, dropped));
   await afterSaving(rebuildExtracted(store, rebuilder, fileId));
   return input?.number;

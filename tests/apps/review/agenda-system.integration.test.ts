@@ -13,7 +13,7 @@ it('gets from FirstAgenda to a website, which an update gives a new meeting and 
   const meetings = [council, culture, coming];
   const portal = await startFirstAgenda(meetings, (id) => plainPdf([`Notat ${id}`, 'Stien er lang.']));
   const { at, column } = clerkIn();
-  const places = { store: at('minutes-store'), site: at('site') };
+  const places = { store: at('minutes-store'), site: at('site'), dataset: at('dataset') };
   const server = await serveReview({ ...places, configuration, jobs: 1, port: 0, author: 'Ann' });
   await using _running = { [Symbol.asyncDispose]: server.close };
   await using browser = await launchBrowser();
@@ -42,6 +42,8 @@ it('gets from FirstAgenda to a website, which an update gives a new meeting and 
   await goTo(page, 'Manage', 'Publish');
   await button('Build the website').click();
   await page.getByText(/The website has \d documents/).waitFor();
+  await page.getByText('The server also keeps a dataset').getByText(places.dataset).waitFor();
+  expect(await axeFindings(page, 'publish-dataset')).toEqual([]);
   const [site] = await Promise.all([
     page.context().waitForEvent('page'),
     page.getByRole('link', { name: 'Preview the website' }).click(),
@@ -57,6 +59,8 @@ it('gets from FirstAgenda to a website, which an update gives a new meeting and 
   await sources.getByText('2 new files.').waitFor();
   await button('Update now').waitFor();
   await sources.getByText(/Latest meeting: \d/).waitFor();
+  await sources.getByText('3 meetings in the dataset.').waitFor();
+  expect(await axeFindings(page, 'sources-dataset')).toEqual([]);
   expect(everyText(places.site)).toContain('zinktag');
   expect(everyText(places.site)).toContain('snerydder');
   expect(everyText(places.site)).not.toMatch(/SECRET|Musikforeningen/);

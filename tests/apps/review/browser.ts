@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import axe from 'axe-core';
-import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
+import { type Browser, type BrowserContextOptions, chromium, type Locator, type Page } from 'playwright-core';
 import { type ReviewServer, serveReview } from '#apps/server/review.ts';
 import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 import { bundleApp } from '#scripts/bundle-app.ts';
@@ -79,6 +79,19 @@ export async function openTab(browser: Browser, url: string, options: BrowserCon
 export async function goTo(page: Page, tab: string, link?: string): Promise<void> {
   await page.locator('.app-header nav').getByRole('link', { name: tab, exact: true }).click();
   if (link) await page.locator('.section-nav').getByRole('link', { name: link }).click();
+}
+
+/** Until it is disposed, the requests to a URL that would change something are lost, apart from the first `kept`. */
+export function cutConnection(page: Page, url: string, kept = 0): Promise<AsyncDisposable> {
+  let sent = 0;
+  return page.route(url, (route) =>
+    route.request().method() === 'GET' || sent++ < kept ? route.continue() : route.abort('connectionreset'),
+  );
+}
+
+/** Waits for the message that the connection is cut, after `title`. */
+export async function cutMessage(within: Page | Locator, title = 'That did not work.'): Promise<void> {
+  await within.getByRole('alert').getByText(`${title} The server is not responding.`).waitFor();
 }
 
 /**

@@ -3,9 +3,21 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import type { Doubt } from '#catalogue/check-up/schema.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { board, months } from '#tests/catalogue/club.ts';
+import { keep } from '#tests/catalogue/invented.ts';
 import { cliFor, newFolder } from '#tests/upgrade/frozen-store.ts';
 import { makePdf, minutesLines } from '../command.ts';
-import { axeFindings, goTo, launchBrowser, openTab, startReview, type Tab } from './browser.ts';
+import {
+  axeFindings,
+  cutConnection,
+  cutMessage,
+  goTo,
+  launchBrowser,
+  openTab,
+  startReview,
+  type Tab,
+} from './browser.ts';
 
 async function openApp(store: string): Promise<Tab> {
   await using stack = new AsyncDisposableStack();
@@ -61,6 +73,9 @@ it('lists doubts after an import, and settles each with one action', async () =>
   await duplicate.getByRole('button', { name: 'Merge' }).click();
   await duplicate.waitFor({ state: 'detached' });
   const dates = page.getByRole('form', { name: /has no date/ });
+  await dates.first().getByLabel('Date', { exact: true }).fill('2502-01-07');
+  await dates.first().getByRole('button', { name: 'Save the date' }).click();
+  await dates.getByText('cannot have been held in the year 2502').waitFor();
   await dates.first().getByLabel('Date', { exact: true }).fill('2025-01-07');
   await dates.first().getByRole('button', { name: 'Save the date' }).click();
   await page.getByText('7 meetings from 2024 to 2025').waitFor();
@@ -109,11 +124,16 @@ it('says at publishing that a name is in doubt, until it is answered, and undoes
   await page.goto('/publish');
   await page.getByRole('link', { name: 'Open the check-up' }).click();
   const undated = page.getByRole('form', { name: /has no date/ });
+  await undated.getByLabel('Date', { exact: true }).fill('2204-05-07');
+  await undated.getByRole('button', { name: 'Save the date' }).click();
+  await undated.getByText('cannot have been held in the year 2204').waitFor();
   await undated.getByLabel('Date', { exact: true }).fill('2024-05-07');
   await undated.getByRole('button', { name: 'Save the date' }).click();
   await undated.waitFor({ state: 'detached' });
-  await page.reload();
-  await page.getByRole('button', { name: 'Undo' }).click();
+  const other = await page.context().newPage();
+  await other.goto('/check-up');
+  await other.getByRole('button', { name: 'Undo' }).click();
+  await other.getByRole('button', { name: 'Undo' }).waitFor({ state: 'detached' });
   await undated.waitFor();
   const ids = doubts.filter(({ action }) => action === 'name').map(({ id }) => id);
   for (const id of ids) await json('check-up', 'dismiss', id);
@@ -205,4 +225,33 @@ it('shows the folders of two files of one name, takes yes for an answer, and und
   await page.getByText('1 meeting in 2024').waitFor();
   await page.getByRole('button', { name: 'Undo' }).click();
   await page.getByText('2 meetings in 2024').waitFor();
+});
+
+it('does not urge a merge of bodies that share only their members, and tells of an answer lost after leaving', async () => {
+  const folder = path.join(newFolder(), 'store');
+  const store = await openStore(folder, { create: true });
+  for (const [from, body] of [
+    [0, 'Planning Committee'],
+    [6, 'Finance Committee'],
+  ] as const)
+    for (const record of months(from, 6, board, { body })) await keep(store, record);
+  await using app = await openApp(folder);
+  const { page } = app;
+  await page.goto('/check-up');
+  const doubt = page.getByRole('form', { name: /only their members or dates suggest it/ });
+  expect(await doubt.locator('.primary').textContent()).toBe('Leave as it is');
+  {
+    await using _cut = await cutConnection(page, '**/v1/check-up/*');
+    await doubt.getByRole('button', { name: 'Merge' }).click();
+    await cutMessage(doubt);
+    expect(await axeFindings(page, 'check-up-bodies')).toEqual([]);
+    expect(await page.getByRole('alert').count()).toBe(1);
+  }
+  const left = Promise.withResolvers<void>();
+  await page.route('**/v1/check-up/*', (route) => left.promise.then(() => route.abort()));
+  await doubt.getByRole('button', { name: 'Merge' }).click();
+  await goTo(page, 'People');
+  await doubt.waitFor({ state: 'detached' });
+  left.resolve();
+  await cutMessage(page);
 });

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openSite } from '../server/site.ts';
 import { expectAccessible } from './accessible.ts';
-import { launchBrowser, openTab } from './browser.ts';
+import { axeFindings, cutConnection, cutMessage, launchBrowser, openTab } from './browser.ts';
 
 const browser = await launchBrowser();
 const site = await openSite({ redis: null });
@@ -94,6 +94,12 @@ describe('under serve', () => {
     await page.keyboard.press('Enter');
     await page.getByText('5 documents').waitFor();
     expect(await page.textContent('body')).not.toMatch(/Manage|Upload|Improve reading|Merge/);
+    {
+      await using _cut = await cutConnection(page, '**/v1/session');
+      await page.getByRole('button', { name: 'Sign out' }).click();
+      await cutMessage(page, 'You are still signed in.');
+      expect(await axeFindings(page, 'sign-out-failed')).toEqual([]);
+    }
     await page.getByRole('button', { name: 'Sign out' }).click();
     await page.getByLabel('Server key').waitFor();
   });

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { openStore } from '#pipeline/store/objects/address.ts';
 import { testFolder } from '#tests/catalogue/archive.ts';
 import { board, type Listed, meeting, months, strangers, surnames } from '#tests/catalogue/club.ts';
-import { keep } from '#tests/catalogue/invented.ts';
+import { item, keep, vote } from '#tests/catalogue/invented.ts';
 import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
 
 it('sorts people by office, term and attendance, and keeps the order in the address', async () => {
@@ -14,7 +14,12 @@ it('sorts people by office, term and attendance, and keeps the order in the addr
   const later: Listed[] = [chair, ['Cora Reed', { title: 'Treasurer' }], 'Ada Finch'];
   for (const record of [
     meeting(0, [chair, 'Cora Reed', 'Ada Finch', ['Dan Quill', { status: 'excused' }]]),
-    ...months(1, 3, [...later, 'Dan Quill']),
+    ...months(1, 2, [...later, 'Dan Quill']),
+    meeting(3, [...later, 'Dan Quill'], {
+      items: ['Ada Finch', null, null].map((mover, at) =>
+        item(at + 1, 'Pier', { votes: [vote(at + 1, [], { result: 'pass', mover })] }),
+      ),
+    }),
   ])
     await keep(store, record);
   const server = await startReview(folder);
@@ -31,6 +36,8 @@ it('sorts people by office, term and attendance, and keeps the order in the addr
   await page.getByRole('link', { name: 'People' }).click();
   await leads('Ada Finch', '4');
   expect(await page.getByRole('columnheader', { name: 'Meetings' }).getAttribute('aria-sort')).toBe('descending');
+  await page.getByRole('row', { name: 'Ada Finch' }).getByTitle('Mover unknown for 2').waitFor();
+  await page.getByText('The count of motions may be too low').waitFor();
   await sort('Office');
   await leads('Eve Marsh', 'Chair', '10 Jan 2020 – 10 Apr 2020', '100%');
   expect(await axeFindings(page, 'people-by-office')).toEqual([]);

@@ -169,6 +169,14 @@ it('exports the cleared documents, and everything only on request', async () => 
   const { text } = await download(data);
   expect(text).toContain('Summer regatta');
   expect(text).not.toMatch(secrets);
+  await data.getByLabel('Format').selectOption('json');
+  await button('Prepare the download').click();
+  await data.getByText('Download ZIP (json)').waitFor();
+  await look('dataset');
+  const dataset = await download(data);
+  expect(dataset.entries.filter(([name]) => /^(?:datapackage|meetings\/.+)\.json$/.test(name))).toHaveLength(3);
+  expect(dataset.text).not.toMatch(secrets);
+  await data.getByLabel('Format').selectOption('csv');
   await data.getByLabel('For internal use').check();
   await button('Prepare the download').click();
   await data.getByText(/has 4 documents.*do not publish it/).waitFor();

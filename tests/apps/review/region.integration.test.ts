@@ -78,8 +78,12 @@ it('compares one subject over three councils, and opens a page of each', async (
   );
   await row(ashby).getByRole('link', { name: 'Postponed' }).click();
   await page.getByRole('status').getByText('1 item').waitFor();
-  expect(await page.getByLabel('Show one organisation').inputValue()).toBe(ashby);
+  expect(await page.getByLabel('Show one organisation').inputValue()).toBe('');
   expect(await axeFindings(page, 'compare-hits')).toEqual([]);
+  await page.getByRole('button', { name: /Remove filter: .*Postponed/ }).click();
+  await page.getByRole('status').getByText('2 items').waitFor();
+  await page.getByRole('button', { name: `Remove filter: ${ashby}` }).click();
+  await page.getByRole('link', { name: 'Solar farm at Mill Lane' }).first().waitFor();
 
   await page.goto('/compare?q=swing&from=2024');
   expect(await row(ashby).textContent()).toContain('None in this period');
@@ -118,6 +122,29 @@ it('shows only the chosen organisation on every page', async () => {
   await choice.selectOption('');
   await content.getByText('Library').first().waitFor();
   expect(failed).toEqual([]);
+});
+
+it('shows a link as it was made, keeps the choice through a comparison, and does not urge a merge', async () => {
+  await using tab = await openTab(browser, server.url);
+  const { page } = tab;
+  page.setDefaultTimeout(15_000);
+  const choice = page.getByLabel('Show one organisation');
+  await choice.selectOption(birchfield);
+  await page.goto('/search?q=solar');
+  await page.getByRole('status').getByText('4 items').waitFor();
+  await choice.selectOption(birchfield);
+  await page.getByRole('link', { name: 'Compare organisations' }).click();
+  await page.getByRole('row', { name: ashby }).waitFor();
+  expect(await choice.inputValue()).toBe(birchfield);
+  await page.goBack();
+  await page.goBack();
+  await page.getByRole('status').getByText('4 items').waitFor();
+  expect(await choice.inputValue()).toBe('');
+
+  await goTo(page, 'Manage', 'Name');
+  await page.getByRole('button', { name: 'These are all from one organisation' }).waitFor();
+  expect(await page.locator('main .button.primary').allTextContents()).toEqual(['Confirm']);
+  expect(await axeFindings(page, 'name-three')).toEqual([]);
 });
 
 it('gives the same in the commands and the library', async () => {

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Locator } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import { newFolder } from '#tests/upgrade/frozen-store.ts';
-import { axeFindings, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, cutConnection, cutMessage, launchBrowser, openTab, startReview } from './browser.ts';
 import { boardNames, writeDelivery } from './muddled-delivery.ts';
 
 const maxActions = 25;
@@ -44,6 +44,7 @@ it(`sorts, names and publishes a delivery in at most ${maxActions} actions`, asy
   // The count is of putting the delivery right, so it leaves out choosing the folder.
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button('Choose a folder').click()]);
   await chooser.setFiles(folder);
+  await page.getByText(/^[1-3]\d of 43 finished/).waitFor({ timeout: 600_000 });
   await page.getByText('43 of 43 finished').waitFor({ timeout: 600_000 });
   await shows('Already public: 43 files', 'added');
   // 18 minutes and 3 papers are on the right side.
@@ -62,7 +63,12 @@ it(`sorts, names and publishes a delivery in at most ${maxActions} actions`, asy
   await button('Move 15 to minutes').waitFor();
   await filter.fill('');
   await shows('10 files like', 'selected');
-  await click(button('Move 15 to minutes'));
+  {
+    await using _cutAfterOne = await cutConnection(page, '**/v1/sorting', 1);
+    await button('Move 15 to minutes').click();
+    await cutMessage(page, 'Only a part was saved. Try again to save the rest.');
+  }
+  await click(button('Move 5 to minutes'));
   await click(button('Move 7 to papers'));
   await side('Papers').getByRole('heading', { name: '10 files' }).waitFor();
   await side('Minutes').getByRole('heading', { name: '33 files' }).waitFor();

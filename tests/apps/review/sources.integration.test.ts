@@ -86,6 +86,9 @@ it('gets from an address to a published website without a terminal', async () =>
   await sources.getByLabel('Web page or folder').fill(`${portal.url}/mgWebService.asmx`);
   await button('See what is there').click();
   await sources.getByText('0 documents found').waitFor();
+  expect(await sources.textContent()).toMatch(/Ask the publisher to allow/);
+  expect(await sources.textContent()).not.toMatch(/--\w/);
+  expect(await axeFindings(page, 'sources-forbidden')).toEqual([]);
   await sources.getByRole('checkbox', { name: 'I run this site' }).click();
   await sources.getByRole('checkbox', { name: 'Youth Panel' }).uncheck();
   await sources.getByRole('radio', { name: 'Yes, they are already public' }).check();

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { scratchFolder } from '#tests/scratch.ts';
 import { makePdf, minutebook } from '../command.ts';
-import { axeFindings, goTo, launchBrowser, openTab, startReview } from './browser.ts';
+import { axeFindings, cutConnection, cutMessage, goTo, launchBrowser, openTab, startReview } from './browser.ts';
 
 function minutesOf(year: number, ...business: string[]) {
   const opening = [
@@ -167,6 +167,22 @@ it('lists the payees, largest first, and opens the decisions behind each figure'
   expect(await axeFindings(page, 'correct-payee')).toEqual([]);
   await page.getByRole('button', { name: 'Save' }).click();
   await page.getByText('No such amounts').waitFor();
+  await page.locator('a[href^="/spending"]', { hasText: 'Elm Joinery' }).click();
+  await link('Unchecked 450.00 GBP').waitFor();
+  await page.getByRole('button', { name: 'Correct payee' }).click();
+  await page.getByRole('textbox', { name: 'Payee' }).fill('Ash Timber');
+  await page.getByRole('button', { name: 'Save' }).click();
+  await page.getByText('The sum is now listed under Ash Timber').waitFor();
+  await page.locator('.spending-lists').waitFor({ state: 'detached' });
+  expect(await page.locator('h1').textContent()).toMatch(/^Elm Joinery/);
+  expect(await axeFindings(page, 'payee-moved')).toEqual([]);
+  {
+    await using _cut = await cutConnection(page, '**/corrections');
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await cutMessage(page);
+  }
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await link('Unchecked 450.00 GBP').waitFor();
   await link('All payees').click();
   await expect.poll(plain, { timeout: 30_000 }).toContain('Elm Joinery|450.00 GBP');
 
@@ -218,8 +234,19 @@ it('lists the sums that are left out with their reasons, offers them, and correc
   await click('Correct value');
   await page.getByRole('spinbutton', { name: 'Value' }).fill('5300.5');
   expect(await axeFindings(page, 'correct-value')).toEqual([]);
-  await click('Save and count');
-  await shows(/5,300.50.GBP is confirmed, 0.GBP unchecked/);
+  {
+    await using _cut = await cutConnection(page, '**/corrections');
+    await click('Save and count');
+    await cutMessage(page.getByRole('dialog'));
+    await shows(/^0.GBP is confirmed, 5,800.GBP unchecked/);
+    expect(await axeFindings(page, 'correct-value-failed')).toEqual([]);
+    expect(await page.locator('.failure').count()).toBe(1);
+  }
+  {
+    await using _cutAfterOne = await cutConnection(page, '**/corrections', 1);
+    await click('Save and count');
+    await shows(/5,300.50.GBP is confirmed, 0.GBP unchecked/);
+  }
   await click(/^Undo/);
   await shows(/^0.GBP is confirmed, 5,800.GBP unchecked/);
   await click('Check those left out');

@@ -48,6 +48,13 @@ it('names a lost correction, leads on from a replaced version, and changes the l
     await using browser = await launchBrowser();
     await using tab = await openTab(browser, server.url);
     const { page } = tab;
+    page.setDefaultTimeout(30_000);
+    await page.goto(`/meetings/${old}`);
+    const note = page.getByText('This meeting has 2 versions');
+    await note.waitFor();
+    expect(await note.getByRole('link').allTextContents()).toEqual(['december.pdf', 'revised.pdf']);
+    expect(await axeFindings(page, 'summary-versions')).toEqual([]);
+    await goTo(page, 'Meetings');
     const news = page.getByRole('region', { name: 'What is new' });
     await news.getByText('1 correction did not carry over to a new version').waitFor();
     await news.getByRole('link', { name: 'revised.pdf' }).click();
@@ -58,17 +65,21 @@ it('names a lost correction, leads on from a replaced version, and changes the l
     await page.getByRole('tab').last().click();
     const list = page.getByRole('region', { name: 'Versions' });
     await list.waitFor();
-    expect(await axeFindings(page)).toEqual([]);
+    expect(await axeFindings(page, 'versions')).toEqual([]);
     await notice.getByRole('button', { name: 'Dismiss' }).click();
     await notice.waitFor({ state: 'detached' });
     await list.getByRole('button', { name: 'Let it count' }).click();
     await page.getByText('This version is replaced by').getByRole('link', { name: 'december.pdf' }).waitFor();
     await list.getByRole('button', { name: 'It is another meeting' }).first().click();
+    await list.getByText('Marked as another meeting:').waitFor();
+    expect(await axeFindings(page, 'versions-apart')).toEqual([]);
     await list.getByRole('button', { name: 'It is the same meeting' }).click();
     await list.getByRole('button', { name: 'It is another meeting' }).first().click();
     await list.getByText('Marked as another meeting:').waitFor();
     await list.getByRole('button', { name: 'Join with another meeting…' }).click();
-    await page.getByRole('button', { name: 'Join: revised.pdf' }).click();
+    await page.getByRole('button', { name: 'Join: december.pdf' }).waitFor();
+    expect(await axeFindings(page, 'versions-join')).toEqual([]);
+    await page.getByRole('button', { name: 'Join: december.pdf' }).click();
     await list.getByRole('button', { name: 'It is another meeting' }).first().click();
     await list.getByText('Marked as another meeting:').waitFor();
   } finally {

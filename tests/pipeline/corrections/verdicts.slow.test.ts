@@ -17,6 +17,7 @@ const open = (...business: string[]) =>
     'Resolved that the pond be dredged.',
   ]);
 const count = (quote: string): Edit => ({ op: 'count', selection: { quote } });
+const retype = (quote: string, value: number): Edit => ({ op: 'count', selection: { quote }, value });
 const leaveOut = (quote: string): Edit => ({ op: 'leave-out', selection: { quote } });
 const set = (fact: string, values: object): Edit => ({ op: 'set', fact, values });
 
@@ -56,6 +57,14 @@ describe('a verdict', () => {
       [leaveOut('46,000'), { op: 'count', amount: 'i1.m1' }],
       ['i1.d1 46000 expenditure'],
     ],
+    ['counts a misread sum with its value', [varnish], [retype('400', 900)], ['i1.d1 900 expenditure']],
+    ['corrects a sum that it has counted', [varnish], [count('400'), retype('400', 900)], ['i1.d1 900 expenditure']],
+    [
+      'gives the value of a sum outside the decisions to the one that it leads to',
+      balance,
+      [retype('12,300', 1230)],
+      ['i1.d1 1230 expenditure', 'i1 12300 other'],
+    ],
     ['sets any kind', [varnish], [set('i1.d1.m1', { kind: 'fee' })], ['i1.d1 400 fee']],
     [
       'follows a retyped sum',
@@ -84,6 +93,7 @@ describe('a verdict', () => {
   it('invents no decision', async () => {
     const { correct, original } = await open('Visitors have admired the bench, which is worth £450.');
     expect(original.items[0]?.decisions).toEqual([]);
+    await expect(correct(retype('450', 45))).rejects.toThrow('belongs to no decision');
     expect((await correct(count('450'))).items[0]).toMatchObject({
       decisions: [],
       amounts: [{ value: 450, spent: true }],
@@ -95,6 +105,8 @@ describe('a verdict', () => {
     await correct(set('i1.d1', { outcome: 'unknown' }));
     const record = await correct(count('400'));
     expect(record.items[0]?.decisions).toMatchObject([{ outcome: 'unknown', amounts: [{ spent: true }] }]);
+    const retyped = await correct({ op: 'count', amount: 'i1.d1.m1', value: 900 });
+    expect(retyped.items[0]?.decisions).toMatchObject([{ outcome: 'unknown', amounts: [{ value: 900, spent: true }] }]);
   });
 
   it('keeps a sum that is left out from the public facts', async () => {

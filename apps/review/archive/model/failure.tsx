@@ -1,8 +1,10 @@
 // Says in a plain sentence why the model could not be used, and offers to try again.
+
 import type { ReactNode } from 'react';
 import { ApiError } from '#apps/review/frame/api.ts';
 import { useMessages } from '#apps/review/frame/language.tsx';
 import { Button } from '#apps/review/ui/button.tsx';
+import { useShown } from '#apps/review/ui/failure.tsx';
 import { messages as shared } from '#apps/review/ui/messages.ts';
 import type { Diagnosis } from '#assist/endpoint/diagnosis.ts';
 import type { FailureCause } from '#operations/services/model/schemas.ts';
@@ -38,6 +40,7 @@ export function ModelFailure({ cause, detail, onRetry }: Props): ReactNode {
 
 export function RequestFailure({ error, onRetry }: { readonly error: Error | null; onRetry(): void }): ReactNode {
   const { unreachable } = useMessages(shared);
+  useShown(error);
   if (error === null) return null;
   const { status, failureCause } = error instanceof ApiError ? error : { status: 500, failureCause: undefined };
   return (

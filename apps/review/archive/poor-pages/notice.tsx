@@ -1,4 +1,5 @@
 // Says how many pages are poorly read, and offers the next step: the second OCR engine, and then a language model.
+
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { api } from '#apps/review/frame/api.ts';
@@ -6,6 +7,7 @@ import { useMessages } from '#apps/review/frame/language.tsx';
 import { OcrModelsDownload, useOcrModels } from '#apps/review/settings/ocr-models.tsx';
 import { ProgressBar, pollInterval } from '#apps/review/teach/progress.tsx';
 import { Button } from '#apps/review/ui/button.tsx';
+import { Failure } from '#apps/review/ui/failure.tsx';
 import type { PoorPages, Rereading } from '#apps/server/routes/poor-pages.ts';
 import { poorPageMessages } from './messages.ts';
 
@@ -68,7 +70,7 @@ export function PoorPagesNotice({ poorPages, stillPoorPages, document, onModel, 
     );
   const fresh = poorPages - stillPoorPages;
   const isInstalled = models?.status === 'installed';
-  const problems = error ? [error.message] : (run?.problems ?? []);
+  const problems = run?.problems?.slice(0, 3).join(' ');
   return (
     <>
       {fresh > 0 && models && (
@@ -85,11 +87,7 @@ export function PoorPagesNotice({ poorPages, stillPoorPages, document, onModel, 
           )}
         </div>
       )}
-      {fresh > 0 && problems.length > 0 && (
-        <p className="notice danger" role="alert">
-          {t.failed} <span lang="en">{problems.slice(0, 3).join(' ')}</span>
-        </p>
-      )}
+      {fresh > 0 && <Failure error={error ?? (problems ? new Error(problems) : null)} title={t.failed} />}
       {stillPoorPages > 0 && (
         <div className="notice info row spread">
           <p>{t.stillPoor(stillPoorPages)}</p>

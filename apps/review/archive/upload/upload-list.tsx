@@ -42,6 +42,8 @@ export function UploadList(): ReactNode {
   const [showsAll, setShowsAll] = useState(false);
   if (uploads.length === 0) return null;
   const finished = uploads.filter(isFinished).length;
+  // Files are compared when all are read, which is the last step of the delivery.
+  const done = finished === uploads.length ? finished : Math.min(uploads.filter(isRead).length, uploads.length - 1);
   const texts = uploads.filter(({ textRequest }) => textRequest).length;
   const waiting = uploads.filter(({ problem }) => problem?.code === 'libreoffice').length;
   const shown = Object.keys(tones)
@@ -51,8 +53,8 @@ export function UploadList(): ReactNode {
   return (
     <section className="card stack uploads" aria-label={t.uploads}>
       <div className="row">
-        <strong role="status">{t.finished(finished, uploads.length)}</strong>
-        <progress aria-label={t.uploads} value={uploads.filter(isRead).length} max={uploads.length} />
+        <strong role="status">{t.finished(done, uploads.length)}</strong>
+        <progress aria-label={t.uploads} value={done} max={uploads.length} />
         <Button small disabled={finished === 0} onClick={clearFinished}>
           {t.clear}
         </Button>

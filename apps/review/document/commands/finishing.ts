@@ -17,7 +17,6 @@ export type Step = keyof typeof finishedBy;
 const isDone = ({ status, record }: CorrectionState, op: Step): boolean =>
   op === 'review' ? status === 'reviewed' : isCleared(record);
 
-/** Each step is a correction of its own, so that a clearance can be undone without the review. */
 export function finishDocument(
   { state, record, standing, editor }: Workspace,
   steps: readonly Step[],
@@ -36,10 +35,10 @@ export function finishDocument(
     (step) => !isDone(state, step) || editor.isSaving || (step === 'clear' && standing.state === 'waiting'),
   );
   if (due.length === 0) void openNext();
-  for (const step of due)
+  else
     editor.save(
-      step === 'review' ? { op: step, clear: false } : { op: step },
-      step === due.at(-1) ? openNext : undefined,
+      due.map((op) => (op === 'review' ? { op, clear: false } : { op })),
+      openNext,
     );
 }
 

@@ -27,8 +27,6 @@ export const modelMessages = defineMessages({
     },
     reverted: 'The answer has been removed.',
     back: 'Back to the document',
-    reread:
-      'The model or a newly learned profile has just changed these facts. You now see the new ones: check them and try again.',
   },
   da: {
     ask: 'Spørg modellen',
@@ -55,7 +53,5 @@ export const modelMessages = defineMessages({
     },
     reverted: 'Svaret er fjernet.',
     back: 'Tilbage til dokumentet',
-    reread:
-      'Modellen eller en nyindlært profil har netop ændret disse oplysninger. Du ser nu de nye: Kontrollér dem, og prøv igen.',
   },
 });

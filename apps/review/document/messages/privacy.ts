@@ -23,7 +23,7 @@ export const privacyMessages = defineMessages({
     layer: 'Text that would become public',
     release: (page: number) => `Release page ${page}`,
     newText:
-      'The approval for publication has lapsed, because these words have become public since. Check them, and approve it again.',
+      'The approval for publication has lapsed, because it did not cover these words. Check them, and approve it again.',
     restricted: 'Its metadata restricts it.',
     closedBy: 'Withheld because of these words:',
     keptClosed: 'Withheld by a correction, or together with a neighbouring item.',
@@ -51,7 +51,7 @@ export const privacyMessages = defineMessages({
     releaseText: 'Gør alle sider offentlige',
     layer: 'Tekst, der bliver offentlig',
     release: (page) => `Gør side ${page} offentlig`,
-    newText: 'Frigivelsen er bortfaldet, fordi disse ord siden er blevet offentlige. Kontrollér dem, og frigiv igen.',
+    newText: 'Frigivelsen er bortfaldet, fordi den ikke omfattede disse ord. Kontrollér dem, og frigiv igen.',
     restricted: 'Det er klausuleret i sine metadata.',
     closedBy: 'Tilbageholdt på grund af disse ord:',
     keptClosed: 'Tilbageholdt af en rettelse eller sammen med et nabopunkt.',

@@ -1,7 +1,9 @@
 // The form that corrects a line in the transcript.
+
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useMessages } from '#apps/review/frame/language.tsx';
 import { Button } from '#apps/review/ui/button.tsx';
+import { Failure } from '#apps/review/ui/failure.tsx';
 import type { Span } from '#extractors/text/span.ts';
 import { messages } from '../messages/page.ts';
 import { usePageWords } from '../queries.ts';
@@ -19,8 +21,8 @@ export function LineForm({ page, offset }: { readonly page: number; readonly off
   useEffect(() => {
     if (line) field.current?.focus();
   }, [line]);
-  if (!line || !selection)
-    return <div className="notice">{error?.message ?? (data ? t.notTranscribed : t.loadingText)}</div>;
+  if (error && !data) return <Failure error={error} />;
+  if (!line || !selection) return <div className="notice">{data ? t.notTranscribed : t.loadingText}</div>;
   const close = (): void => {
     view.editLine(null);
     view.scrollRef.current?.focus();

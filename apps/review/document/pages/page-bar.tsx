@@ -1,9 +1,11 @@
 // The bar above the pages: page number, zoom, and finding text.
+
 import { type KeyboardEvent, type ReactNode, useMemo, useRef, useState } from 'react';
 import { useFormat } from '#apps/review/frame/format.ts';
 import { useMessages } from '#apps/review/frame/language.tsx';
 import { Badge } from '#apps/review/ui/badge.tsx';
 import { Button } from '#apps/review/ui/button.tsx';
+import { Failure } from '#apps/review/ui/failure.tsx';
 import { TranscribeOffer } from '../ask-model.tsx';
 import { CommandButton, CommandRow } from '../commands/command-button.tsx';
 import { messages } from '../messages/page.ts';
@@ -51,14 +53,11 @@ export function PageBar(): ReactNode {
       <TranscribeOffer />
       {machineTranscription?.placed === false && <p className="notice warning">{t.unplaced}</p>}
       {index.data && !view.text && <p className="notice warning">{t.outdated}</p>}
-      {index.error && (
-        <p className="notice danger row spread" role="alert">
-          {t.textFailed} {index.error.message}
-          <Button small onClick={() => index.refetch()}>
-            {t.retry}
-          </Button>
-        </p>
-      )}
+      <Failure error={index.error} title={t.textFailed}>
+        <Button small onClick={() => index.refetch()}>
+          {t.retry}
+        </Button>
+      </Failure>
     </>
   );
 }

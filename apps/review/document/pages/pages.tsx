@@ -1,7 +1,9 @@
 // The pages of a meeting, as one scrolling column.
+
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Link } from 'wouter';
 import { useMessages } from '#apps/review/frame/language.tsx';
+import { Failure } from '#apps/review/ui/failure.tsx';
 import { turnedBox } from '#extractors/layout/geometry/rotation.ts';
 import { adjacentMeeting } from '../commands/navigation.ts';
 import { messages } from '../messages/page.ts';
@@ -31,11 +33,7 @@ export function Pages(): ReactNode {
   }, []);
   return (
     <>
-      {pdf instanceof Error && (
-        <p className="notice danger" role="alert">
-          {t.pdfFailed} {pdf.message}
-        </p>
-      )}
+      {pdf instanceof Error && <Failure error={pdf} title={t.pdfFailed} />}
       <div className="page-columns">
         <section
           ref={view.scrollRef}

@@ -1,7 +1,6 @@
 // The panel beside the pages: its tabs, notices about corrections, and the inspector.
 
 import type { KeyboardEvent, ReactNode } from 'react';
-import { ApiError, wasSaved } from '#apps/review/frame/api.ts';
 import { useMessages } from '#apps/review/frame/language.tsx';
 import { useCan } from '#apps/review/frame/session.ts';
 import { LookAlikeNotice } from '#apps/review/look-alikes/notice.tsx';
@@ -9,7 +8,7 @@ import { SeriesOffer } from '#apps/review/organization/series-offer.tsx';
 import { MeetingPrompt } from '#apps/review/prompts/meeting-prompt.tsx';
 import { Badge } from '#apps/review/ui/badge.tsx';
 import { Button } from '#apps/review/ui/button.tsx';
-import { messages as shared } from '#apps/review/ui/messages.ts';
+import { Failure } from '#apps/review/ui/failure.tsx';
 import { EmptyState } from '#apps/review/ui/states.tsx';
 import { CommandButton } from '../commands/command-button.tsx';
 import { isConflict } from '../editing/editor.ts';
@@ -18,7 +17,6 @@ import { MeetingAgenda } from '../extracts/extracts.tsx';
 import { useMeetingOutline } from '../extracts/requests.ts';
 import { doubtCount } from '../facts/doubts.ts';
 import { FactList } from '../facts/fact-list.tsx';
-import { modelMessages } from '../messages/model.ts';
 import { messages } from '../messages/page.ts';
 import { MeetingPapers, PaperMeetings } from '../papers/paper-links.tsx';
 import { usePapers } from '../papers/requests.ts';
@@ -113,14 +111,9 @@ function Tabs(): ReactNode {
 function Notices(): ReactNode {
   const t = useMessages(messages);
   const { editor, offer, state, tab, setTab } = useWorkspace();
-  const { savedOnly } = useMessages(shared);
-  const { reread } = useMessages(modelMessages);
   const { lostMasks = [] } = state.record.review ?? {};
   const unanchored = state.corrections.filter((entry) => entry.state === 'unanchored').length - lostMasks.length;
-  const reasonFor = (error: Error): string => {
-    if (isConflict(error)) return isReread(error) ? reread : t.conflict;
-    return error instanceof ApiError && error.status === 0 ? t.unreachable : error.message;
-  };
+  const { error } = editor;
   return (
     <>
       <VersionNotices />
@@ -138,16 +131,11 @@ function Notices(): ReactNode {
           </Button>
         </div>
       )}
-      {editor.error && (
-        <div className="notice danger" role="alert">
-          <p>
-            <strong>{wasSaved(editor.error) ? savedOnly : t.notSaved}</strong> {reasonFor(editor.error)}
-          </p>
-          <Button small onClick={editor.dismissError}>
-            {t.dismiss}
-          </Button>
-        </div>
-      )}
+      <Failure error={error} title={t.notSaved} reason={!!error && isConflict(error) && !isReread(error) && t.conflict}>
+        <Button small onClick={editor.dismissError}>
+          {t.dismiss}
+        </Button>
+      </Failure>
     </>
   );
 }

@@ -6,6 +6,7 @@ export const versionMessages = defineMessages({
   en: {
     versions: 'Versions',
     help: 'Only the last version is counted, searched and published.',
+    summarised: (count: number) => `This meeting has ${count} versions, and the last one is shown:`,
     replaced: 'This version is replaced by',
     counts: 'Counts',
     items: (count: number) => counted(count, 'item', 'items'),
@@ -29,6 +30,7 @@ export const versionMessages = defineMessages({
   da: {
     versions: 'Udgaver',
     help: 'Kun den sidste udgave tælles, gennemsøges og udgives.',
+    summarised: (count) => `Mødet har ${count} udgaver, og den sidste vises:`,
     replaced: 'Denne udgave er erstattet af',
     counts: 'Gælder',
     items: (count) => counted(count, 'punkt', 'punkter'),

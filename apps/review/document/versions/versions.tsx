@@ -8,9 +8,9 @@ import { useFormat } from '#apps/review/frame/format.ts';
 import { useMessages } from '#apps/review/frame/language.tsx';
 import { links } from '#apps/review/frame/links.ts';
 import { useCan } from '#apps/review/frame/session.ts';
-import { Failure } from '#apps/review/manage/notices.tsx';
 import { Badge } from '#apps/review/ui/badge.tsx';
 import { Button } from '#apps/review/ui/button.tsx';
+import { Failure } from '#apps/review/ui/failure.tsx';
 import { isPaperKind } from '#schemas/papers.ts';
 import type { MeetingVersions, VersionRequest } from '#schemas/versions.ts';
 import { factMessages } from '../messages/facts.ts';
@@ -20,10 +20,26 @@ import { versionMessages } from './messages.ts';
 
 const url = '/v1/versions';
 
-function useVersions(): MeetingVersions | undefined {
-  const { record } = useWorkspace();
-  const { data } = useQuery({ ...catalogueQuery<MeetingVersions>(url, { id: record.id }), enabled: useCan('read') });
-  return data;
+function useVersions(id: string): MeetingVersions | undefined {
+  return useQuery({ ...catalogueQuery<MeetingVersions>(url, { id }), enabled: useCan('read') }).data;
+}
+
+/** For the summary of a meeting. */
+export function VersionsNote({ id }: { readonly id: string }): ReactNode {
+  const t = useMessages(versionMessages);
+  const { versions = [], isUnordered } = useVersions(id) ?? {};
+  if (versions.length < 2) return null;
+  return (
+    <p className={`notice decision-facts ${isUnordered ? 'warning' : ''}`}>
+      {isUnordered ? t.unordered : t.summarised(versions.length)}
+      {versions.map(({ id, path }, at) => (
+        <span key={id}>
+          <Link href={links.document(id)}>{path}</Link>{' '}
+          {!isUnordered && at === versions.length - 1 && <Badge tone="success">{t.counts}</Badge>}
+        </span>
+      ))}
+    </p>
+  );
 }
 
 function useChange(): UseMutationResult<unknown, Error, VersionRequest> {
@@ -52,14 +68,14 @@ function Action({ change, request, children }: ActionProps): ReactNode {
 }
 
 export function VersionNotices(): ReactNode {
-  const [t, change, found] = [useMessages(versionMessages), useChange(), useVersions()];
+  const [t, change, found] = [useMessages(versionMessages), useChange(), useVersions(useWorkspace().record.id)];
   const subjects: Readonly<Record<string, string>> = { ...useMessages(factMessages).kinds, ...t.subjects };
   const [previous, last] = found?.versions.slice(-2) ?? [];
   if (!found || !previous || !last) return null;
   const { id, lostItems, lostCorrections } = found;
   if (found.isUnordered)
     return (
-      <div className="notice warning">
+      <div className="notice warning version-notice">
         <p>{t.unordered}</p>
         <ul className="plain-list">
           {found.versions.map((each) => (
@@ -76,14 +92,14 @@ export function VersionNotices(): ReactNode {
     );
   if (id !== last.id)
     return (
-      <p className="notice warning">
+      <p className="notice warning version-notice">
         {t.replaced} <Link href={links.document(last.id)}>{last.path}</Link>
       </p>
     );
   return (
     <>
       {lostItems && (
-        <div className="notice warning">
+        <div className="notice warning version-notice">
           <p>{t.lostItems(lostItems.now, lostItems.before)}</p>
           <div className="row">
             <Action change={change} request={{ action: 'order', ids: [id] }}>
@@ -96,7 +112,7 @@ export function VersionNotices(): ReactNode {
         </div>
       )}
       {lostCorrections.length > 0 && (
-        <details className="notice warning" open={lostCorrections.length <= 3}>
+        <details className="notice warning version-notice" open={lostCorrections.length <= 3}>
           <summary>{t.lost(lostCorrections.length)}</summary>
           <p>{t.lostHelp}</p>
           <ul className="plain-list">
@@ -119,15 +135,15 @@ export function VersionNotices(): ReactNode {
 }
 
 export function VersionList(): ReactNode {
-  const [t, format, change, found] = [useMessages(versionMessages), useFormat(), useChange(), useVersions()];
   const [{ record }, mayJoin, [isChoosing, setChoosing]] = [useWorkspace(), useCan('review'), useState(false)];
+  const [t, format, change, found] = [useMessages(versionMessages), useFormat(), useChange(), useVersions(record.id)];
   const versions = found && found.versions.length > 1 ? found.versions : [];
   if (!found || (versions.length === 0 && (!mayJoin || isPaperKind(record.documentKind)) && found.apart.length === 0))
     return null;
   return (
     <section className="document-details stack" aria-label={t.versions}>
       <h3>{t.versions}</h3>
-      <p className="muted">{t.help}</p>
+      {versions.length > 0 && <p className="muted">{t.help}</p>}
       <ol className="plain-list stack">
         {versions.map(({ id, path, arrived, items }) => (
           <li key={id} aria-current={id === found.id || undefined}>

@@ -10,9 +10,8 @@ import { useOrganization } from '#apps/review/frame/organization.ts';
 import { type BatchState, correcting, newBatchId, useBatch } from '#apps/review/look-alikes/batch.ts';
 import type { LargestSums, SumToCheck } from '#catalogue/browse/largest-sums.ts';
 import type { RecurringSums } from '#catalogue/browse/recurring-sums.ts';
-import type { CorrectionState } from '#schemas/edits/correction.ts';
 import type { Batch, LookAlike } from '#schemas/edits/look-alikes.ts';
-import { saveSum, saveValue, undoSum } from '../save-verdict.ts';
+import { type Saved, saveSum, saveValue, undoSum } from '../save-verdict.ts';
 
 export const actionKeys = { count: 'Y', leaveOut: 'X', skip: 'N', undo: 'U', showRecurring: 'A' } as const;
 export type Action = keyof typeof actionKeys;
@@ -23,7 +22,7 @@ export type Stage = 'nine-tenths' | 'possible' | 'outside' | 'left-out';
 /** A sum that was saved, alone or with its look-alikes, or else skipped. */
 interface Step {
   readonly id: string;
-  readonly saved?: readonly CorrectionState[];
+  readonly saved?: Saved;
   readonly batch?: Pick<Batch, 'id' | 'documents'>;
 }
 
@@ -80,15 +79,15 @@ export function useChecking(): Checking {
     gcTime: 0,
   });
   const recurring = alike && alike.lookAlikes.length > 1 ? alike : undefined;
-  const { mutate, mutateAsync, isPending, error } = useMutation({
+  const { mutate, mutateAsync, isPending, error, variables } = useMutation({
     async mutationFn(task: Task): Promise<readonly Step[]> {
       const last = steps.at(-1);
       batch.reset();
       if (task === 'undo' && last?.saved) await undoSum(last.saved);
-      if (task === 'undo' && last?.batch) await batch.undo([last.batch]);
+      if (task === 'undo' && last?.batch && !(await batch.undo([last.batch]))) return steps;
       if (task === 'undo' || !sum) return steps.slice(0, -1);
       if (typeof task === 'string')
-        return [...steps, { id: sum.id, ...(task !== 'skip' && { saved: [await saveSum(sum, task === 'count')] }) }];
+        return [...steps, { id: sum.id, ...(task !== 'skip' && { saved: await saveSum(sum, task === 'count') }) }];
       if ('value' in task) return [...steps, { id: sum.id, saved: await saveValue(sum, task.value) }];
       const id = newBatchId();
       const values = { kind: task.counts ? 'expenditure' : 'other' } as const;
@@ -114,7 +113,9 @@ export function useChecking(): Checking {
   };
   useActionKeys(run);
   return {
-    ...{ query, stage, sum, recurring, showsRecurring, batch, error, can, run },
+    ...{ query, stage, sum, recurring, showsRecurring, batch, can, run },
+    // The dialog of a value shows its own failure.
+    error: typeof variables === 'object' && 'value' in variables ? null : error,
     skipped: skipped.length,
     correct: (value) => mutateAsync({ value }),
     settle(ticked, counts) {

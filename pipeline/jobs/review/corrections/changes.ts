@@ -21,12 +21,13 @@ import { kindOf } from '#schemas/decision.ts';
 import { type Change, type Edit, type FactRole, type FactValues, valuesByRole } from '#schemas/edits/correction.ts';
 import { type SecondaryRole, valuesBySecondaryRole } from '#schemas/edits/fact-values.ts';
 import type { MeetingRange, Position } from '#schemas/edits/input.ts';
+import { checkYear } from '../typed-date.ts';
 import { displacedBy, peopleIn } from './attendees.ts';
 import { issueDismissal } from './dismissals.ts';
 import { isMaskEdit, maskChange, releaseChange } from './publication.ts';
 import { selectedSpan, withoutPunctuation } from './selection.ts';
 import { withAmountLists } from './single-amounts.ts';
-import { sumChange } from './sums.ts';
+import { retypedSum, sumChange } from './sums.ts';
 
 const invalid = (message: string): MinutebookError => new MinutebookError('bad_args', message);
 
@@ -44,6 +45,9 @@ export function anchorEdits(source: LaidOutRecord, requested: readonly Edit[], r
     segmented ??= segment(prepareText(source.layout, { isSaidMinutes: isSaidMinutes(source.record.supplied) }));
     return segmented;
   };
+  const [only] = edits;
+  if (edits.length === 1 && only?.op === 'count' && only.value !== undefined)
+    return retypedSum(source, only, only.value, lazySegmented);
   const verdicts = edits.map((edit) => sumChange(source, edit, lazySegmented));
   const selectedPeople: Span[] = [];
   const secondary = new Map(secondaryFacts(source.record).map((fact) => [fact.pointer, fact]));
@@ -202,6 +206,7 @@ function checkValues(
   if (issue?.code === 'unrecognized_keys')
     throw invalid(`This ${role} has no "${issue.keys[0]}". You can set: ${Object.keys(schema.shape).join(', ')}.`);
   if (issue) throw invalid(`${issue.message}.`);
+  if (role === 'date' && values && 'value' in values) checkYear(values.value);
 }
 
 function reviewOf(source: LaidOutRecord, range: MeetingRange, clears = false): Change {

@@ -140,7 +140,9 @@ async function plan(archive: Archive, meeting: CorrectedMeeting, edits: readonly
     return { inputs: [input], follow: input.at };
   }
   if (only && isBoundaryEdit(only)) return planBoundary(archive, meeting, source, only);
-  return { inputs: correctionOf(source, anchorEdits(source, edits, meeting.range), meeting) };
+  // These are two corrections, so that the clearance can be undone without the review.
+  const groups = edits.map(({ op }) => op).join() === 'review,clear' ? edits.map((edit) => [edit]) : [edits];
+  return { inputs: groups.flatMap((own) => correctionOf(source, anchorEdits(source, own, meeting.range), meeting)) };
 }
 
 function correctionOf(source: LaidOutRecord, changes: readonly Change[], { range }: CorrectedMeeting): Unsigned[] {

@@ -4,13 +4,14 @@ import { sharedLength } from '#extractors/annotations/spans.ts';
 import { isAt } from '#extractors/assemble/details/amounts/places.ts';
 import { decisionOn, sumsAt } from '#extractors/assemble/details/amounts/verdicts.ts';
 import { isCarried } from '#extractors/assemble/details/place.ts';
-import { valuesOf } from '#extractors/assemble/typed-values.ts';
+import { valuesOf, withoutUnconfirmedKinds } from '#extractors/assemble/typed-values.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import type { Span } from '#extractors/text/span.ts';
-import { anchorsOf, type LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
+import { findFact } from '#pipeline/stages/edits/record-facts.ts';
+import { anchorsOf, factTarget, type LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { amountKind } from '#schemas/decision.ts';
-import type { Edit, TextSelection } from '#schemas/edits/correction.ts';
+import type { Change, Edit, TextSelection } from '#schemas/edits/correction.ts';
 import type { SumChange } from '#schemas/edits/sum-change.ts';
 import type { Amount, AmountKind, Decision, Item, MinutesRecord } from '#schemas/record.ts';
 import { selectedSpan } from './selection.ts';
@@ -34,11 +35,8 @@ const isAmountId = (id: string): boolean => /^i\d+(?:\.d\d+)?\.m\d+$/u.test(id);
 /** Null for an edit that is not about a single sum. Throws `bad_args`. */
 export function sumChange(source: LaidOutRecord, edit: Edit, segmented: () => Segmented): SumChange | null {
   if (edit.op === 'count' || edit.op === 'leave-out') {
-    const { amount, selection } = edit;
-    const chosen =
-      (selection && amount === undefined && selectedSum(source, selection, segmented())) ||
-      (amount !== undefined && !selection && listedSum(source, amount));
-    if (!chosen) throw invalid(`The edit "${edit.op}" takes either a selection or the id of an amount.`);
+    if (edit.value !== undefined) throw invalid('Only "count" takes a value, in a request of its own.');
+    const chosen = chosenSum(source, edit, segmented);
     return edit.op === 'count' ? counted(source, chosen) : verdict(source, chosen, 'other');
   }
   if (!('fact' in edit) || !isAmountId(edit.fact)) return null;
@@ -50,6 +48,37 @@ export function sumChange(source: LaidOutRecord, edit: Edit, segmented: () => Se
   const chosen = listedSum(source, edit.fact);
   const isCounted = kind === 'expenditure' && (!chosen.holder || chosen.amount.spent);
   return isCounted ? counted(source, chosen) : verdict(source, chosen, kind);
+}
+
+type SumEdit = Extract<Edit, { op: 'count' | 'leave-out' }>;
+
+function chosenSum(source: LaidOutRecord, { op, amount, selection }: SumEdit, segmented: () => Segmented): ChosenSum {
+  if (selection && amount === undefined) return selectedSum(source, selection, segmented());
+  if (amount !== undefined && !selection) return listedSum(source, amount);
+  throw invalid(`The edit "${op}" takes either a selection or the id of an amount.`);
+}
+
+/** Counts a misread sum with its right value, which is typed into the amounts of its decision. */
+export function retypedSum(source: LaidOutRecord, edit: SumEdit, value: number, segmented: () => Segmented): Change[] {
+  const chosen = chosenSum(source, edit, segmented);
+  const [asRead, { amount, holder, decision }] = [counted(source, chosen), chosen];
+  if (value === amount.value) return [asRead];
+  if (!decision)
+    throw invalid('This sum belongs to no decision. Correct its line under Transcript, or add the decision first.');
+  const fact = findFact(source.record, decision.id);
+  const list = withoutUnconfirmedKinds(valuesOf.decision(decision).amounts ?? [], decision.amounts);
+  const at = holder ? (holder.amounts as readonly unknown[]).indexOf(amount) : list.length;
+  const { currency } = amount;
+  const amounts = list.toSpliced(at, 1, { ...list[at], value, currency, kind: 'expenditure' });
+  return [
+    { op: 'set', ...factTarget(source, fact), before: fact.values, values: { amounts } },
+    // The printed figure must not be offered, and counted, once more.
+    ...(holder ? [] : [verdict(source, chosen, 'other')]),
+    // Without an outcome, only a verdict makes a sum count.
+    ...(isCarried(decision.outcome)
+      ? []
+      : [counted(source, { ...chosen, amount: { value, currency }, holder: decision })]),
+  ];
 }
 
 function verdict({ layout }: LaidOutRecord, { amount, holder }: ChosenSum, kind: AmountKind): SumChange {

@@ -104,17 +104,26 @@ it('shows what a version has lost since its approval, and compares it with anoth
   const lines = minutes(2017).flatMap((line) =>
     /Heron|phone/.test(line) ? [] : line.replace(/!| of Dexter Oakes/, ''),
   );
-  const version = (word: string) => makePdf([{ lines: [...lines, `The quay should ${word} sold.`] }]);
-  await openDocument(page, await upload(server, await version('not be'), 'board-2017.pdf'));
+  const version = (verb: string, month: string) =>
+    makePdf([{ lines: [...lines, `The quay should ${verb} sold to Edith Pryor in ${month}.`] }]);
+  await openDocument(page, await upload(server, await version('not be', 'July'), 'board-2017.pdf'));
+  await selectText(page, 'Edith Pryor');
+  await correct(page, 'z');
   await correct(page, 'g');
-  await openDocument(page, await upload(server, await version('be'), 'board-2017.pdf'));
-  await page.locator('.notice', { hasText: 'The public text has changed' }).getByRole('button').click();
+  await openDocument(page, await upload(server, await version('be', 'June'), 'board-2017.pdf'));
+  const notice = page.locator('.notice', { hasText: 'The approval for publication has lapsed' });
+  await notice.getByRole('button', { name: /^Approve/ }).click({ timeout: 30_000 });
   await page.locator('.public-preview.changes del', { hasText: 'not' }).waitFor();
+  expect(await axeFindings(page, 'approval-lapsed')).toEqual([]);
   await page.getByRole('button', { name: 'See what the public will see' }).click();
   await page.getByLabel('Compare with').selectOption({ index: 1 });
   await page.getByRole('button', { name: 'Differences' }).waitFor();
-  await page.locator('.public-preview:not(.changes) del', { hasText: 'not' }).waitFor();
-  expect(await axeFindings(page)).toEqual([]);
+  const compared = page.locator('.public-preview:not(.changes)');
+  await compared.locator('del', { hasText: 'not' }).waitFor();
+  expect(await compared.locator('mark').allTextContents()).toEqual(['June']);
+  expect(await compared.textContent()).toMatch(/sold to █+ █*\s?in/);
+  expect(await compared.textContent()).not.toContain('Pryor');
+  expect(await axeFindings(page, 'versions-compared')).toEqual([]);
   for (const _ of ['preview', 'finish']) await page.keyboard.press('Escape');
 });
 

@@ -6,7 +6,7 @@ import { readInputs } from '#pipeline/store/edits/repository.ts';
 import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 import { turnedHandwriting } from '#tests/pipeline/ocr/old-pages.ts';
-import { axeFindings } from '../browser.ts';
+import { axeFindings, cutConnection } from '../browser.ts';
 import { correct, openDocument, pagesShown, press, recordOf, selectText, upload } from './driver.ts';
 import { clubMinutes, textPdf } from './pdfs.ts';
 import { startSession } from './session.ts';
@@ -45,6 +45,7 @@ describe('finishing', async () => {
     // An entry is still listed under To check, so the facts count as reviewed only on request.
     expect(await page.getByLabel('Mark the facts as reviewed').isChecked()).toBe(false);
     await page.getByLabel('Mark the facts as reviewed').check();
+    await using _cutAfterOne = await cutConnection(page, '**/corrections', 1);
     await button('Yes, approve for publication').click();
     await page.waitForURL(new RegExp(second));
     expect(await reviewOf(first)).toMatchObject({ status: 'reviewed', clearance: 'cleared' });
