@@ -142,7 +142,7 @@ function checker(openApi: unknown): (method: string, to: string, answer: Answer)
   }));
   return (method, to, { status, headers, bytes }) => {
     const bare = to.split('?')[0] ?? to;
-    const template = templates.find(({ pattern }) => pattern.test(bare))?.template;
+    const template = bare in paths ? bare : templates.find(({ pattern }) => pattern.test(bare))?.template;
     if (template === undefined) return;
     const responses = paths[template]?.[method.toLowerCase()]?.responses ?? {};
     const row = [String(status), `${Math.floor(status / 100)}XX`].find((candidate) => candidate in responses);
