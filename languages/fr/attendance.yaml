@@ -20,6 +20,7 @@ labels:
       '[<were>] <away>, <excused> et (a|ont) donné <proxy>', se sont fait excuser, s'est fait excuser, se sont excusé*,
       empêché*, en congé, motivé*, absences (motivées|excusées), <away> (motivé|motivés|motivée), avec excuse*]
   - absent members: ['[<were>] [<members>] <away> [(non|sans) (excusé*|excuses|justifi*|représent*|<proxy>)]', absence*,
+      '[<were>] [<members>] <away>[,] [et] (ni|non) (excusé*|représent*)[,] [et] [(ni|non) (excusé*|représent*)]',
       manquant*, non <there>, pas <there>, non excusé*, non représentés]
   - present substitutes: ['(suppléant|suppléante|suppléants|suppléantes|remplaçant|remplaçants) [présent*]',
       'membres suppléants [<there>]', 'délégués suppléants [<there>]']

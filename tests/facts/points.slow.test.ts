@@ -46,6 +46,8 @@ const read = (code: Language, marks?: readonly string[]) => async (decision: str
 const refused = 'Ad 1. Godkendt.\nAd 2. Ikke godkendt.\nAd 3. Godkendt.';
 const lost = 'Bo Ek stillede ændringsforslag om, at broen udskydes.\nFor stemte 1. Imod stemte 3.';
 const delay = 'Bo Ek foreslog, at punkt 2 udsættes. Forslaget blev';
+const quoted = (gap: string, result: string) =>
+  `SF fremsatte følgende forslag:${gap}"Indstillingens pkt. 2 udsættes, indtil skolen er hørt."\nForslaget ${result}.`;
 
 testFacts([
   ...rows('da', read('da'), [
@@ -81,6 +83,9 @@ testFacts([
     ['Ikke godkendt, jf. pkt. 3 i vedtægten.', 'rejected 123'],
     [`${delay} vedtaget. Indstillingen blev herefter godkendt.`, 'postponed 2, adopted 13'],
     [`${delay} vedtaget. De øvrige punkter blev godkendt.`, 'postponed 2, adopted 13'],
+    [`${quoted(' ', 'vedtaget')}\nPkt. 1 og 3 godkendt uden afstemning.`, 'postponed 2, adopted 13'],
+    [`${quoted('\n', 'vedtaget')}\nPkt. 1 og 3 godkendt uden afstemning.`, 'postponed 2, adopted 13'],
+    [`${quoted('\n', 'forkastet')}\nIndstillingen blev herefter godkendt.`, 'adopted 123'],
     [`${delay} vedtaget.`, 'postponed 2'],
     [`${delay} forkastet. Indstillingen blev herefter godkendt.`, 'adopted 123'],
     [
@@ -144,6 +149,15 @@ it.each([
   const background = '!Sagsfremstilling\nFra 2015 til 2020 har havnen samlet kostet 48.500.000 kr.';
   const { decisions } = await itemOf('da', decision, numbered, background);
   expect(decisions.map(({ amounts }) => amounts.map(({ value }) => value))).toEqual(expected);
+});
+
+it.each([
+  'Bo Ek foreslog 75.000 kr. i stedet for 40.000 kr.\nForslaget blev vedtaget enstemmigt.',
+  'Bo Ek stillede ændringsforslag om, at beløbet i 2. at hæves til 75.000 kr.\nÆndringsforslaget blev vedtaget.',
+])('does not count a recommended sum that was replaced: %s', async (proposal) => {
+  const { decisions } = await itemOf('da', `${proposal}\nIndstillingen blev med denne ændring godkendt.`);
+  const replaced = decisions.flatMap(({ amounts }) => amounts.filter(({ value }) => value === 40_000));
+  expect(new Set(replaced.map(({ kind }) => kind))).toEqual(new Set(['other']));
 });
 
 it('gives separate matters separate decisions', async () => {

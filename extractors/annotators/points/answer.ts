@@ -21,6 +21,8 @@ export interface Answering {
   readonly text: Span;
   /** The decisions that the readers have found in it. */
   readonly found: readonly DecisionAnnotation[];
+  /** Those that they have found in the recommendation, and that are only its points. */
+  readonly misread: readonly DecisionAnnotation[];
   /** The item's recommendation with its lead-in, and its points. */
   readonly recommendation: readonly Span[];
   readonly points: readonly Span[];

@@ -3,12 +3,13 @@
 import { type Annotation, type DecisionAnnotation, rejectOthers } from '#extractors/annotations/annotation.ts';
 import { passing } from '#extractors/annotations/matter.ts';
 import { barredSpans } from '#extractors/annotations/regions.ts';
-import { byStart, hull } from '#extractors/annotations/spans.ts';
+import { byStart, factSpan, hull } from '#extractors/annotations/spans.ts';
 import { assemble } from '#extractors/assemble/assemble.ts';
 import { answerablePoints } from '#extractors/assemble/details/points.ts';
 import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
 import type { SectionSegment } from '#extractors/outline/model.ts';
 import { itemWithout } from '#extractors/outline/sections/sections.ts';
+import { partsIn } from '#extractors/parse/decisions/parts.ts';
 import { verdictsIn } from '#extractors/parse/verdicts/verdicts.ts';
 import { overlaps, type Span } from '#extractors/text/span.ts';
 import type { Item } from '#schemas/record.ts';
@@ -26,8 +27,9 @@ export function withPointDecisions(input: Annotated): Annotated {
   const changed = new Map<Annotation, Annotation[]>();
   const added: Annotation[] = [];
   for (const answering of draft.items.flatMap((item) => answeringsOf(item, barred, draft))) {
-    const { found, text } = answering;
+    const { found, text, misread } = answering;
     const decisions = decisionsOf(answering)?.toSorted(byStart);
+    for (const each of misread) changed.set(each, []);
     if (!decisions) continue;
     for (const each of found) changed.set(each, []);
     // What a profile's decision has overruled stays overruled.
@@ -37,7 +39,7 @@ export function withPointDecisions(input: Annotated): Annotated {
     added.push(...overruled, ...decisions);
     for (const [vote, settled] of settledVotes(decisions, answering)) changed.set(vote, [settled]);
   }
-  if (added.length === 0) return input;
+  if (added.length === 0 && changed.size === 0) return input;
   return { ...input, annotations: [...input.annotations.flatMap((each) => changed.get(each) ?? each), ...added] };
 }
 
@@ -78,9 +80,18 @@ function answeringsOf(item: Item, barred: readonly Span[], draft: Draft): Answer
     const goesOn = ({ start }: Span): boolean => /^[2-9][.)] /u.test(segmented.folded.slice(start, start + 3));
     const nearest = others.findLastIndex((each) => each.end <= text.start && !goesOn(each));
     const lists = others.slice(Math.max(0, nearest)).filter((each, i) => i === 0 || (i === 1 && goesOn(each)));
-    const points = answerablePoints(lists, { ...draft, item });
-    return { draft, item, text, found, points, recommendation: lists.slice(0, 1) };
+    const misread = labelled.length > 0 && found.length > 0 ? all.filter((each) => isPoint(each, lists, draft)) : [];
+    const decisions = item.decisions.filter(({ id }) => !misread.some((each) => each === origins.get(id)));
+    const points = answerablePoints(lists, { ...draft, item: { ...item, decisions } });
+    return { draft, item, text, found, misread, points, recommendation: lists.slice(0, 1) };
   });
+}
+
+/** "3) At Fjordløbet bevilges 45.000 kr." reads like a decision, but is an entry in the list that is recommended. */
+function isPoint({ start, end, source }: DecisionAnnotation, lists: readonly Span[], { segmented }: Draft): boolean {
+  const list = source !== 'profile' && lists.find((each) => overlaps(each, { start, end }) && end <= each.end);
+  const entries = list ? partsIn(segmented, [list]).map(factSpan) : [];
+  return entries.some((entry) => start <= entry.start && entry.start < end && end <= entry.end);
 }
 
 /** A vote, a proposal or a minority's statement may have a label of its own within the decision. */

@@ -10,7 +10,7 @@ import { wordCount } from '#extractors/text/characters.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
 import { type Span, trimmed } from '#extractors/text/span.ts';
 import type { Evidence } from '#schemas/evidence.ts';
-import type { Decision, Item, Outcome } from '#schemas/record.ts';
+import type { Decision, Item, Outcome, SectionRole } from '#schemas/record.ts';
 import type { PartyScope } from './parties.ts';
 
 export interface Place extends PartyScope {
@@ -52,6 +52,10 @@ export function personIdOf({ context }: Scope, name: string | null): { personId?
 
 export function sentencesOf({ segmented: { layout, lexicon } }: Scope, spans: readonly Span[]): Span[] {
   return spans.flatMap((span) => sentencesIn(layout.text, span, lexicon));
+}
+
+export function bodiesOf(role: SectionRole, { segment }: Place): Span[] {
+  return segment.sections.flatMap((each) => (each.role === role ? each.body : []));
 }
 
 /** Paragraphs and table rows. */

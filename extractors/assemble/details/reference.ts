@@ -39,9 +39,21 @@ export function referenceIn(spans: readonly Span[], place: Scope): Reference | n
     { ...first, end: motion.start },
     { ...first, start: motion.end },
   ];
-  return wordsIn(place, first) > maxReferringWords || sides.some((side) => statesSubstance(side, place))
+  return wordsBesideMovers(first, place) > maxReferringWords || sides.some((side) => statesSubstance(side, place))
     ? null
     : 'motion';
+}
+
+/** In "a motion by ~Mr. Ek~, seconded by ~Mrs. A. Holm~", the names are not counted, since they state no substance. */
+function wordsBesideMovers(sentence: Span, place: Scope): number {
+  const { layout, folded, lexicon } = place.segmented;
+  return cuesIn(detailWords(lexicon).othersAfter, folded, sentence).reduce(
+    (count, { end }) => {
+      const [name = ''] = /^(?: \p{Lu}[\p{L}.'’-]{0,30}){1,4}/u.exec(layout.text.slice(end, sentence.end)) ?? [];
+      return count - wordsIn(place, { start: end, end: end + name.length });
+    },
+    wordsIn(place, sentence),
+  );
 }
 
 /** The sentences without their dissent. Of "Rejected with 3 votes against", the result is kept. */

@@ -52,8 +52,9 @@ export function withCarriedProposals(clauses: readonly Clause[], segmented: Segm
 /** Where another verdict follows, a proposal disposes only of a point that it names first. */
 function askedIn(proposal: Span, isFollowed: boolean, segmented: Segmented): Clause | undefined {
   const { folded, lexicon } = segmented;
-  const words = sliceOf(folded, proposal).matchAll(/\p{L}{1,40} /gu);
-  const that = words.find(([word]) => lexicon.language.general.that.includes(word.trimEnd()));
+  const words = sliceOf(folded, proposal).matchAll(/\p{L}{1,40} |:\s\P{L}?(?=\p{L})/gu);
+  // Its wording follows "that" or a colon.
+  const that = words.find(([word]) => word.startsWith(':') || lexicon.language.general.that.includes(word.trimEnd()));
   if (!that) return undefined;
   const asked = clauseAt({ start: proposal.start + that.index + that[0].length, end: proposal.end }, segmented);
   const [point] = referencesIn(asked, segmented);

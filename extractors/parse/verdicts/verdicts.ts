@@ -180,7 +180,7 @@ function sentencesOf(span: Span, mentions: readonly Span[], { layout: { text }, 
   for (const each of sentencesIn(text, span, lexicon)) {
     const last = sentences.at(-1);
     const isCut = last && mentions.some(({ start, end }) => start < last.end && each.start < end);
-    const goesOn = last && !/[.!?]/u.test(text.charAt(last.end - 1)) && /\p{Ll}/u.test(text.charAt(each.start));
+    const goesOn = last && !/[.!?]/u.test(text.charAt(last.end - 1)) && /[\p{Ll}"“”„»]/u.test(text.charAt(each.start));
     sentences.push(isCut || goesOn ? hull([...sentences.splice(-1), each]) : each);
   }
   return sentences;

@@ -519,6 +519,18 @@
       operative: "-"
     - en: Ek suggested a new gate. The motion was approved.
       operative: Ek suggested a new gate.
+    - en: It was suggested that the hall be painted. This suggestion was put into the form of a motion by Mr. Ek and seconded by Mr. Holm. Motion was carried.
+      operative: It was suggested that the hall be painted.
+- topic: A member proposes another sum than is recommended
+  metBy: Byrådet
+  cases:
+    - da: "Puljens restbeløb er 310.000 kr.\n!Indstilling\nKulturchefen indstiller:\n1) At Havnekoret bevilges 120.000 kr.\n2) At Skakklubben bevilges 60.000 kr.\n3) At Broløbet bevilges 45.000 kr.\n!Beslutning\nBo Ek fremsatte ændringsforslag om, at beløbet i 1. at nedsættes til 80.000 kr. Ændringsforslaget blev vedtaget med 3 stemmer mod 2.\n2. at blev tiltrådt.\n3. at blev forkastet, da løbet er kommercielt."
+      outcomes: adopted | rejected
+      counted: "60000"
+    - da: "Puljens restbeløb er 310.000 kr.\n!Indstilling\nKulturchefen indstiller:\n1) At Havnekoret bevilges 120.000 kr.\n2) At Skakklubben bevilges 60.000 kr.\n3) At Broløbet bevilges 45.000 kr.\n!Beslutning\nBo Ek stillede ændringsforslag om 75.000 kr. i stedet for 60.000 kr. Ændringsforslaget blev vedtaget.\nIndstillingen blev med denne ændring godkendt."
+      counted: 120000 | 45000 | 75000
+    - da: "Puljens restbeløb er 310.000 kr.\n!Indstilling\nKulturchefen indstiller:\n1) At Havnekoret bevilges 120.000 kr.\n2) At Skakklubben bevilges 60.000 kr.\n3) At Broløbet bevilges 45.000 kr.\n!Beslutning\nBo Ek stillede forslag om at hæve tilskuddet i 1. at til 400.000 kr. Kun forslagsstilleren stemte for, og forslaget opnåede således ikke flertal.\nHerefter blev indstillingen tiltrådt som forelagt."
+      counted: 120000 | 60000 | 45000
 - topic: The initials of voters number no items
   cases:
     - en: "That the ferry BE SOLD.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)\nThat the pier BE LEASED.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)\nThat the hall BE PAINTED.\nYeas:\nMayor J. Lund\nA. Berg\nS. Dam\nS. Friis\nD. Quill\nC. Holm\nMotion Passed (6 to 0)"

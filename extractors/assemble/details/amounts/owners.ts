@@ -9,8 +9,8 @@ import { wordCount } from '#extractors/text/characters.ts';
 import { memoised } from '#extractors/text/memoised.ts';
 import { firstPhrase } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
-import type { DecisionPart, SectionRole } from '#schemas/record.ts';
-import { type Place, paragraphsOf, passagesOf } from '../place.ts';
+import type { DecisionPart } from '#schemas/record.ts';
+import { bodiesOf, type Place, paragraphsOf, passagesOf } from '../place.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 import type { PrintedSum } from './sums.ts';
 
@@ -68,14 +68,12 @@ export function isBareTable({ place, marked, isAdded }: Reading): boolean {
  * to a recommendation has only those of its own points, and of a table of payments.
  */
 export function takesReported({ head }: PrintedSum, { place, operative }: Reading): boolean {
-  const { decision, segment } = place;
-  const bodiesOf = (role: SectionRole): Span[] =>
-    segment.sections.flatMap((each) => (each.role === role ? each.body : []));
-  const isLabelled = sharedLength(bodiesOf('decision'), place.passages) > 0;
+  const { decision } = place;
+  const isLabelled = sharedLength(bodiesOf('decision', place), place.passages) > 0;
   // In running text, a withdrawn motion has named its sum in an earlier sentence.
   const isDropped = dropped.has(decision.outcome) && (isLabelled || decision.outcome !== 'withdrawn');
   if (isDropped && !decision.typed?.includes('outcome')) return false;
-  const recommended = bodiesOf('recommendation');
+  const recommended = bodiesOf('recommendation', place);
   const isAnswer = isLabelled && operative.some(({ evidence }) => sharedLength(evidence, recommended) > 0);
   return decision.outcome !== 'rejected' && (!isAnswer || head === 'payments');
 }

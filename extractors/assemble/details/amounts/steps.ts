@@ -14,6 +14,7 @@ import {
 import { oneOfferCounts } from './offer-tables.ts';
 import type { Reading } from './owners.ts';
 import { rowsAreAlike, tableNeedsApproval } from './payment-tables.ts';
+import { lostProposalIsNoSpending, proposalMayReplace } from './proposals.ts';
 import { reportGivesPrice } from './reported-prices.ts';
 import { sameMoney } from './same-money/same-money.ts';
 import { sameSentenceSameKind } from './same-sentences.ts';
@@ -39,10 +40,12 @@ export const sumSteps: Readonly<Record<string, Step>> = {
   bidInSaleIsIncome,
   superiorDecides,
   amendmentMayBeLost,
+  lostProposalIsNoSpending,
   // Which of them are the same money?
   sameMoney,
   // Which of the rest need another sum or point to be approved?
   pointMayBeLeftOut,
+  proposalMayReplace,
   contingencyNeedsPrice,
 };
 
