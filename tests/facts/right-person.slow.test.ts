@@ -181,6 +181,14 @@ testFacts([
       '#3. Valg til bestyrelsen\nJens Bruun var på valg og blev genvalgt.\nBestyrelsen består af Karen Holm og Mette Skov.',
       'Jens Bruun bestyrelsen',
     ],
+    [
+      '#3. Valg af formand\nBeslutning\nJens Bruun og Ole Friis stillede op. Jens Bruun blev valgt.',
+      'Jens Bruun formand',
+    ],
+    [
+      '#3. Valg af formand\nBeslutning\nJens Bruun og Ole Friis blev foreslået. Ole Friis blev valgt med 3 stemmer mod 1.',
+      'Ole Friis formand',
+    ],
     ['#3. Eventuelt\nIntet.\n\nJens Bruun\nDirigent\n\nMette Skov\nReferent', ''],
   ]),
   ...rows('an office is in its own clause', reader('en', 'items', elected), [

@@ -116,6 +116,8 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
   if (!isElection && !sentences.some((sentence) => hasCue(electing, folded, sentence))) return [];
   const stated: Candidate[] = [];
   const nominated: Candidate[] = [];
+  const listedNominees: Candidate[][] = [];
+  const winners: Candidate[] = [];
   const year = place.context.meetingDate?.slice(0, 4);
   let opening: Span | undefined;
   let isOpen = isElection;
@@ -129,13 +131,23 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
     const withOffice = found.map((each) => ({ ...each, office: each.office === undefined ? opening : each.office }));
     if (electsOffice(sentence) || (isOpen && isEntry(sentence, found, place))) stated.push(...withOffice);
     else if (isElection && hasCue(nominating, folded, sentence)) nominated.push(...withOffice);
+    if (electsOffice(sentence)) winners.push(...found);
+    else if (isElection && hasCue(nominating, folded, sentence)) listedNominees.push(withOffice);
     if (found.length > 0) continue;
     const opensList = /[:\p{L}]/u.test(folded.charAt(sentence.end - 1));
     const offices = officesIn(sentence, place);
     if (offices.length > 0) opening = opensList && offices.length === 1 ? offices[0] : undefined;
     if (opensList && (isExcluded || electsOffice(sentence))) isOpen = !isExcluded;
   }
-  return stated.length > 0 ? stated : nominated;
+  const beaten = new Set(listedNominees.flatMap((rivals) => beatenAmong(rivals, winners)));
+  return stated.length > 0 ? stated.filter((each) => !beaten.has(each)) : nominated;
+}
+
+/** "Ek and ~Lund~ stood. Ek was elected.": the nomination looks like a list, but a later sentence names its winner. */
+function beatenAmong(rivals: readonly Candidate[], winners: readonly Candidate[]): Candidate[] {
+  const hasWon = ({ name }: Candidate): boolean =>
+    winners.some((each) => each.name.start > name.end && ` ${name.text}`.endsWith(` ${each.name.text}`));
+  return rivals.some(hasWon) ? rivals.filter((each) => !hasWon(each)) : [];
 }
 
 /** In a list of sitting members, only a bracket can say that one of them is new: "Bo Ek (re-elected)". */
