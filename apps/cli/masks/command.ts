@@ -21,7 +21,7 @@ import { listMarkers } from './markers.ts';
 const minAnnounced = 50;
 
 const publishedCopies =
-  'Published copies and search indexes stay as they are until you run publish, push or export again.';
+  'Published copies and search indexes stay as they are until you run publish, push or export again, or update.';
 
 export function addMasks(program: Command): void {
   const command = program
