@@ -1,14 +1,22 @@
 // Compares the figures of a statement with those of its sources, however each of them writes a number.
 //
 //   $1.2 million = 1,200,000 = 1,2 mio. dollars      ≠ $1.2 billion, €1.2 million, 1.2, 1.2%
+//   4 March = March 4th = 2019-03-04                 ≠ 4 April, 3, 4
 import { lexicons } from '#extractors/languages/languages.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { spelledNumbers } from '#extractors/text/number-words.ts';
 
 export interface Figure {
-  /** Multiplied by its magnitude, and without its sign. */
+  /** Multiplied by its magnitude, and without its sign. A day of the year is negative, so that it equals no count. */
   readonly value: number;
   /** Without one, it fits any. */
   readonly unit?: string | undefined;
 }
+
+/** The unit of a figure that supports no sum or percentage. */
+export const plainNumber = 'none';
 
 /** Digits with their separators. A space separates only groups of thousands. */
 const digits = /\d+(?:[.,'’]\d+|[ \u00a0\u202f]\d{3}(?!\d))*/g;
@@ -61,6 +69,8 @@ interface Printed {
   /** What it may mean as a whole. */
   readonly readings: readonly Figure[];
   readonly parts: readonly string[];
+  /** Of a date: its day, which a source may print alone, as in "the 4th". */
+  readonly day?: Figure;
 }
 
 const numberWords = new Map(lexicons.flatMap(({ language }) => Object.entries(language.general.numberWords)));
@@ -72,8 +82,40 @@ const withDigits = (text: string): string =>
     return value && magnitudes.some(([each]) => each === next.toLowerCase()) ? String(value) : word;
   });
 
+/** "three" → "3" in a text of that language. Below `least`, the words are left, since they are also articles and denials. */
+export const inDigits = (text: string, { numbers }: Lexicon, least = 0): string =>
+  spelledNumbers(fold(text), numbers).reduceRight(
+    (rest, { start, end, value }) => (value < least ? rest : rest.slice(0, start) + value + rest.slice(end)),
+    text,
+  );
+
+/** The dates in any language, and then the numbers, which include their years. */
 function printedIn(written: string): Printed[] {
-  const text = withDigits(written);
+  let text = withDigits(written);
+  const folded = fold(text);
+  const dates = lexicons
+    .flatMap(({ calendar }) => findDates(folded, calendar))
+    .sort((one, other) => other.end - one.end);
+  const days = Array.from(Map.groupBy(dates, ({ start }) => start).values()).flatMap((same) =>
+    same.slice(0, 1).map(({ start, end, day, year }): Printed => {
+      const printed = text.slice(start, end);
+      text = text.slice(0, start) + String(year ?? '').padEnd(end - start, ';') + text.slice(end);
+      const values = same.flatMap((one) => [
+        100 * one.month + one.day,
+        ...(one.ambiguous ? [100 * one.day + one.month] : []),
+      ]);
+      return {
+        text: printed,
+        readings: [...new Set(values)].map((value) => ({ value: -value })),
+        parts: [],
+        day: { value: day },
+      };
+    }),
+  );
+  return [...days, ...numbersIn(text)];
+}
+
+function numbersIn(text: string): Printed[] {
   return Array.from(text.matchAll(digits), ({ 0: printed, index }) => {
     const end = index + printed.length;
     const before = text.slice(Math.max(0, index - reach), index).toLowerCase();
@@ -111,7 +153,8 @@ export function isAmong(figures: readonly Figure[], { value, unit }: Figure): bo
 
 /** The figures of a statement, as it writes them, that are not known. */
 export function unknownFigures(text: string, isKnown: (figure: Figure) => boolean): string[] {
-  return printedIn(text).flatMap(({ text: printed, readings, parts }) => {
+  return printedIn(text).flatMap(({ text: printed, readings, parts, day }) => {
+    if (day && isKnown(day)) return [];
     const isDivisible = parts.length > 0 && !/\s000|^\d+[.,]\d+$/.test(printed);
     return readings.some(isKnown) || (isDivisible && parts.every((part) => plain(part).some(isKnown))) ? [] : printed;
   });

@@ -70,7 +70,7 @@ To answer, give statements, and no calls:
 
 # The answer
 - Write in the language of the question, in plain text. Begin with the direct answer. Make one point in each statement, with its date, names and figures. Give a list one statement for each entry.
-- A program checks each statement, and drops it unless it has quotes or a query, and all its figures come from the quoted sentences or the query.
+- A program checks each statement, and drops it unless it has quotes or a query, and all its figures, also small ones and those in words, come from the quoted sentences or the query. A figure of the question is no source, so do not repeat it. Quote the sentence that has a vote's count or names.
 - quotes: about 5 to 25 words, copied exactly from the text or a quote in a result, with the id of that item or meeting. Text from sql can be quoted too, if you select its item. Give no page numbers.
 - query: the name of an sql, decisions, spending or person call, such as "c3", whose result the statement reports. Write that result in digits. Say that it counts extracted facts, unless you have checked them in the text.
 - terms: to add up figures that your statements quote, list their whole values here (1200000 for 1.2 million; negative to subtract), and write their exact total. Each needs a quote of its own in some statement. Such a total, or a count of your entries, needs no quotes of its own.

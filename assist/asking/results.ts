@@ -14,11 +14,17 @@ const rowsOf = (query: Query): object[] => resultsOf(query).filter((row) => !('c
 const valuesIn = (value: unknown): unknown[] =>
   typeof value === 'object' && value !== null ? Object.values(value).flatMap(valuesIn) : [value];
 
+/** The digits of an id are no figures. */
+const ids = /\b[\da-f]{12,64}\b(?:\.\w{1,9}){0,4}/g;
+
 /** Numbers also count when they are rounded. */
 const figuresOf = (value: unknown): Figure[] =>
   typeof value === 'number'
     ? [0, 1, 2, 4].map((decimals) => ({ value: rounded(value, decimals) }))
-    : figuresIn(String(value));
+    : figuresIn(String(value).replaceAll(ids, ''));
+
+/** The conditions that a result meets, as in "3 grants were over $5,000". */
+export const inputFigures = ({ input: { limit: _, ...input } }: Query): Figure[] => valuesIn(input).flatMap(figuresOf);
 
 /** Those of its values, and the length of a whole list. */
 export function resultFigures(query: Query): Figure[] {

@@ -1,12 +1,16 @@
 // Checks a model's statements against the minutes, and keeps those that have support.
 import type { FoundQuote } from '#catalogue/citations/quotes.ts';
+import { detectLanguage } from '#extractors/languages/detection.ts';
+import { lexicons } from '#extractors/languages/languages.ts';
+import { fold } from '#extractors/text/folding.ts';
 import type { Statement } from '#schemas/assist/answer.ts';
-import { type Figure, figuresIn, isAmong, rounded, unknownFigures } from './figures.ts';
+import { type Figure, figuresIn, inDigits, isAmong, plainNumber, rounded, unknownFigures } from './figures.ts';
+import { quotedFigures, withoutItemNumbers } from './quoted.ts';
 import type { Claim } from './request.ts';
-import { citationOf, type Query, reports, resultFigures } from './results.ts';
+import { citationOf, inputFigures, type Query, reports, resultFigures } from './results.ts';
 
 export interface Evidence {
-  /** Its own figures may be repeated, as in "over $5,000". */
+  /** It helps to tell the language of a statement. Its figures support nothing. */
   readonly question: string;
   /** For each statement, in the order of its quotes. One that skips much text has several places, and an invented one none. */
   readonly quotes: readonly (readonly (readonly FoundQuote[])[])[];
@@ -23,8 +27,6 @@ export interface Verdicts {
 
 /** A shorter quote, such as "Carried", is found in any meeting. */
 const minQuoteLetters = 10;
-/** A number up to this may be counted from names, or be printed as a word. */
-const maxCounted = 12;
 /** Characters. */
 const maxGap = 300;
 const markup = /\b(?:https?|ftp|file|data|javascript|mailto):\S|\bwww\.|<\/?[a-z!][^>]{0,200}>|\]\(/i;
@@ -63,14 +65,16 @@ export function checkGaps(gaps: readonly string[], question: string): string[] {
 
 /** The statement with its citations, or its fault. `entries` are the quotes of all the statements. */
 function supported(
-  { text, terms, query: name }: Claim,
+  { text: written, terms, query: name }: Claim,
   own: readonly FoundQuote[],
   entries: readonly FoundQuote[][],
   { question, queries, hasWithheld }: Evidence,
 ): Statement | string {
-  if (text.trim() === '' || markup.test(text)) return 'it must be plain text, without links';
+  if (written.trim() === '' || markup.test(written)) return 'it must be plain text, without links';
   const query = queries.get(name.trim());
   const all = distinct([...own, ...entries.flat()]);
+  const { lexicon } = detectLanguage(fold(`${written} ${question}`), lexicons) ?? own[0] ?? {};
+  const text = withoutItemNumbers(lexicon ? inDigits(written, lexicon, 2) : written, all);
   const stated = figuresIn(text);
 
   const parts = partsOf(terms, all);
@@ -91,21 +95,29 @@ function supported(
 
   const quotes = distinct([...own, ...(isCount ? all : isTotal ? parts.map(({ quote }) => quote) : [])]);
   const known = [
-    ...[question, ...quotes.map(({ shown }) => shown)].flatMap(figuresIn),
-    ...(isReported ? [...resultFigures(query), ...figuresIn(JSON.stringify(query.input))] : []),
+    ...quotes.flatMap(quotedFigures),
+    ...(isReported ? [...resultFigures(query), ...inputFigures(query)] : []),
     ...(isTotal ? [total] : []),
+    ...figuresIn(all.map(({ citation }) => citation.date).join(' ; ')).map(({ value }) => ({
+      value,
+      unit: plainNumber,
+    })),
   ];
-  const dates = figuresIn(all.map(({ citation }) => citation.date).join(' ; '));
-  const counted = quotes.length > 0 ? Math.max(maxCounted, all.length) : -1;
-  const isCountOrDate = (figure: Figure): boolean =>
-    !figure.unit && (isAmong(dates, figure) || (Number.isInteger(figure.value) && figure.value <= counted));
-  const [unknown] = unknownFigures(text, (figure) => isAmong(known, figure) || isCountOrDate(figure));
+  const counts =
+    isCount || (isTotal && own.length === 0)
+      ? entryCounts(entries)
+      : entryCounts(own.map((quote) => [quote])).filter((count) => count > 1);
+  if (isTotal) counts.push(terms.length);
+  const [unknown] = unknownFigures(
+    text,
+    (figure) => isAmong(known, figure) || (!figure.unit && counts.includes(figure.value)),
+  );
   if (unknown !== undefined)
     return `the figure ${unknown} is not in its sources with that unit${terms.length > 0 ? `; its terms add up to ${total.value}` : ''}`;
   // A figure that no source prints counts the statement's own quotes.
-  const countsQuotes = own.length > 1 && unknownFigures(text, (each) => isAmong([...known, ...dates], each)).length > 0;
+  const countsQuotes = own.length > 1 && unknownFigures(text, (each) => isAmong(known, each)).length > 0;
   return {
-    text: text.trim().replaceAll(/\s+/g, ' '),
+    text: written.trim().replaceAll(/\s+/g, ' '),
     citations: [...quotes.map(({ citation }) => citation), ...(isReported ? [citationOf(text, query)] : [])],
     ...(hasWithheld && (isCount || countsQuotes || isTotal || isReported) && { lacksWithheld: true as const }),
   };
@@ -122,7 +134,7 @@ function partsOf(terms: readonly number[], quotes: readonly FoundQuote[]): (Figu
   const sentences = new Map(quotes.toReversed().map((quote) => [quote.sentenceKey, quote]));
   const unused = [...sentences.values()].reverse().flatMap((quote) => {
     const { before, quote: words, after } = quote.citation;
-    return figuresIn(before + words + after).map((figure) => ({ ...figure, quote }));
+    return figuresIn(inDigits(before + words + after, quote.lexicon)).map((figure) => ({ ...figure, quote }));
   });
   const parts: typeof unused = [];
   for (const term of terms) {

@@ -18,8 +18,9 @@ export interface FoundQuote {
   readonly citation: QuoteCitation;
   /** The same for all quotes from one sentence. */
   readonly sentenceKey: string;
-  /** What a reader can check without opening the page: its sentence, and the number and title of its item. */
-  readonly shown: string;
+  /** Of its item. */
+  readonly number: string | null;
+  readonly lexicon: Lexicon;
 }
 
 /** Spacing, punctuation and case are not compared, because models tidy them. */
@@ -80,7 +81,8 @@ export function findQuote(db: DatabaseSync, source: string, quote: string): Foun
           span: offset === null ? null : { start: offset, end: offset + end - start },
         },
         sentenceKey: `${owner} ${from}`,
-        shown: [number, title, text.slice(from, to)].join('\n'),
+        number: textOrNull(number),
+        lexicon,
       };
     });
   }

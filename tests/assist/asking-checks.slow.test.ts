@@ -45,8 +45,10 @@ it('says that a count lacks withheld text, and shows the result of its query', a
 
 it('says so too of a count that has its own quotes', async () => {
   const quotes = (text: string) => [...roof(text, 'the roof contract'), ...roof(text, 'awarded to Dray Roofing')];
-  const answer = await ask(claiming((text) => [{ text: 'The roof came up 11 times.', quotes: quotes(text) }]));
-  expect(answer).toMatchObject({ statements: [{ lacksWithheld: true }], complete: false });
+  const counts = (text: string) =>
+    [2, 11].map((count) => ({ text: `It came up ${count} times.`, quotes: quotes(text) }));
+  const answer = await ask(claiming(counts));
+  expect(answer).toMatchObject({ statements: [{ text: 'It came up 2 times.', lacksWithheld: true }], leftOut: 1 });
 });
 
 it.each([

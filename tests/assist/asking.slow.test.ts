@@ -81,6 +81,12 @@ it('takes a corrected answer', async () => {
 
 it.each([
   ['There were 2 meetings.', 'SELECT count(*) FROM held_meetings', 1],
+  ['There were two meetings.', 'SELECT count(*) FROM held_meetings', 1],
+  [
+    'The hall roof got 4 votes.',
+    'SELECT id, title, date FROM items JOIN (SELECT id AS meeting, date FROM meetings) USING (meeting)',
+    0,
+  ],
   ['There were 3 meetings.', 'SELECT count(*) FROM held_meetings', 0],
   ['There were 42 meetings.', 'SELECT 42 FROM items', 0],
   ['The chair resigned.', "SELECT 'The chair resigned.' FROM items", 0],

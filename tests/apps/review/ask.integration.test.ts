@@ -1,7 +1,7 @@
 // In Chromium: a question on the Search page, and its citations. The tests build on each other.
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { awarded, calling, hidden, roofScript, stating, writeMinutes } from '#tests/assist/asking.ts';
+import { awarded, calling, hidden, idOf, roofScript, stating, writeMinutes } from '#tests/assist/asking.ts';
 import { answerTo } from '#tests/assist/samples.ts';
 import { scratchFolder } from '#tests/scratch.ts';
 import { completion, type Scripted, startScriptedModel } from '#tests/servers/model.ts';
@@ -94,7 +94,24 @@ it('follows up, and opens the query behind a count', async () => {
   await page.goBack();
 });
 
-it('cancels a question, and shows a failure', async () => {
+it('takes no figure from the question, and no small one from a date or the number of an item', async () => {
+  const texts = [
+    'Yes, it granted £75,000.',
+    'It passed with 3 for and 2 against.',
+    'Under item 2, on 4 March, it granted £5,800.',
+  ];
+  script = (text) =>
+    stating(...texts.map((each) => ({ text: each, quotes: [{ id: idOf(text, 'Hall roof'), quote: awarded }] })));
+  await followUp('Did the roof get £75,000?');
+  await panel.getByText('do not support them: 2').waitFor();
+  expect(await panel.locator('.ask-statement > p').allTextContents()).toEqual([
+    expect.stringContaining('Dray Roofing got'),
+    expect.stringContaining('Claims were paid'),
+    expect.stringContaining('Under item 2'),
+  ]);
+});
+
+it('cancels a question and keeps it, and shows a failure', async () => {
   script = () => undefined;
   const sent = model.received.length;
   await followUp('Anything else?');
@@ -103,8 +120,10 @@ it('cancels a question, and shows a failure', async () => {
   await click('Cancel');
   await expect.poll(() => abandoned).toBe(1);
   script = () => ({ status: 401, body: { error: 'wrong key' } });
-  await followUp('Anything else?');
+  expect(await panel.getByLabel('Ask a follow-up question').inputValue()).toBe('Anything else?');
+  await click('Ask');
   await panel.getByRole('alert').getByText('wrong key').waitFor();
+  expect(await panel.getByLabel('Ask a follow-up question').inputValue()).toBe('Anything else?');
 });
 
 it('says in Danish what the answers cover', async () => {

@@ -28,11 +28,15 @@ export function AskPanel({ search }: { readonly search: string }): ReactNode {
     );
   }
   const label = turns.length > 0 ? t.followUp : t.question;
-  const question = typed ?? (turns.length > 0 ? '' : search);
+  const question = typed ?? open?.question ?? (turns.length > 0 ? '' : search);
   const submit = (): void => {
     if (question.trim() === '') return;
     ask(question.trim());
     setTyped(undefined);
+  };
+  const stop = (): void => {
+    setTyped(question);
+    cancel();
   };
   return (
     <section className="card stack ask-panel" aria-label={t.question}>
@@ -53,7 +57,7 @@ export function AskPanel({ search }: { readonly search: string }): ReactNode {
             {open.progress ? t.round(open.progress.round) : t.starting}{' '}
             {!!open.progress?.usage.requests && <Usage usage={open.progress.usage} />}
           </span>
-          <Button onClick={cancel}>{t.cancel}</Button>
+          <Button onClick={stop}>{t.cancel}</Button>
         </div>
       ) : (
         <form className="row" action={submit}>
