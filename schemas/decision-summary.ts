@@ -45,9 +45,9 @@ export interface ItemSummary {
 }
 
 /** The outcomes of an item, each once. One is uncertain unless a decision states it with certainty. */
-export function markedOutcomes(
-  decisions: readonly Pick<DecisionSummary, 'outcome' | 'uncertain'>[],
-): Pick<DecisionSummary, 'outcome' | 'uncertain'>[] {
+export function markedOutcomes<Outcome extends string>(
+  decisions: readonly { readonly outcome: Outcome; readonly uncertain: boolean }[],
+): { outcome: Outcome; uncertain: boolean }[] {
   const groups = Map.groupBy(decisions, (decision) => decision.outcome);
   return Array.from(groups, ([value, group]) => ({ outcome: value, uncertain: group.every((each) => each.uncertain) }));
 }

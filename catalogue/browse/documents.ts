@@ -7,6 +7,7 @@ import { organizationFilter } from '#schemas/organization.ts';
 import { documentKind } from '#schemas/record.ts';
 import { currentBodyId } from '../current-ids.ts';
 import { inOrganization } from '../organizations.ts';
+import { itemCount } from '../tables/items.ts';
 import { meetingsOfBodies, shownBodyName } from '../tables/meeting-bodies.ts';
 import { isGraded, isMeeting } from '../tables/views.ts';
 import { optionalText, pageSize, typedText } from './parameters.ts';
@@ -119,7 +120,7 @@ const selectRows = (tables: string): string =>
       m.date, d.status, d.grade, d.review, m.superseded_by AS supersededBy, m.extract, d.first_page AS firstPage, d.pages,
       d.file_id AS file, d.kind, d.path, d.shelf_mark AS shelfMark, d.restricted, d.cleared,
       d.publication_answer AS publicationAnswer,
-      (SELECT count(*) FROM items WHERE meeting = d.id) AS items,
+      ${itemCount} AS items,
       (SELECT count(*) FROM issues WHERE document = d.id AND severity <> 'info') AS issues,
       ${undecided} AS disputes
     FROM ${tables} CROSS JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id`;

@@ -25,6 +25,7 @@ export const meetingOutline = z.object({
   body: optionalText,
   printedOrganization: optionalText.describe("as in the catalogue's copy of the document's record"),
   printedBody: optionalText.describe('likewise'),
+  printedDate: optionalText.describe('likewise'),
   date: optionalText,
   parts: z.array(file).describe('the documents whose items count, in order'),
   items: z.array(meetingItem).describe('the top items of those; only if the meeting has extracts'),
@@ -35,11 +36,11 @@ export function meetingOf(db: DatabaseSync, { id }: z.infer<typeof meetingQuery>
   const [heading] = rowsOf<Omit<MeetingOutline, 'parts' | 'items'>>(
     db,
     `SELECT m.meeting_key AS id, ${organizationName} AS organization, ${shownBodyName('m')} AS body, m.date,
-        m.organization AS printedOrganization, m.body AS printedBody
+        m.organization AS printedOrganization, m.body AS printedBody, m.document_date AS printedDate
       FROM meetings m WHERE m.id = ?`,
     id,
   );
-  const unnamed = { organization: null, body: null, printedOrganization: null, printedBody: null };
+  const unnamed = { organization: null, body: null, printedOrganization: null, printedBody: null, printedDate: null };
   if (heading === undefined) return { id: null, ...unnamed, date: null, parts: [], items: [] };
   const documents = rowsOf<{ id: string; name: string; part: number | null; extract: number; item: string | null }>(
     db,

@@ -1,6 +1,7 @@
 // Finds doubts about dates: missing, inferred and contradicted ones, two meetings on one day, and gaps in a series.
 import type { DatabaseSync } from 'node:sqlite';
 import { daysBetween } from '#extractors/text/dates.ts';
+import { isOtherYear } from '../links/dates/evidence.ts';
 import { numberGaps, stepBetween } from './missing/numbers.ts';
 import { type Document, documentOf, heldMeetings, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';
@@ -64,9 +65,9 @@ function dateDoubt(kind: Finding['kind'], meeting: Meeting): Finding {
 function conflictDoubts(meeting: Dated, isOutlier: boolean): Finding[] {
   const { date, given, inferred, printed, warning, before, after } = meeting;
   if (given) return [];
-  // If it is not inferred, the document prints both dates, and the file's name has chosen between them.
+  // If it is not inferred, the document prints both dates, and the file's name has chosen. Two years are a misprint.
   if (warning !== null && printed !== null && printed !== date)
-    return inferred
+    return inferred || isOtherYear(printed, date)
       ? [{ ...dateDoubt('overruled-date', meeting), dates: [date, printed], suggestions: [date, printed] }]
       : [];
   const isOutOfOrder = before !== null && after !== null && before <= after && (date < before || date > after);

@@ -43,7 +43,7 @@ export function relink(
   const copies = changedCopies(db, changed);
   const mayMove =
     stale.length + copies.length > 0 || hasNewMeetings || changed.some(isOfBodies) || checked !== undefined;
-  const dated = mayMove && !kept.restoreDates() ? writeDates(db, stale) : [];
+  const dated = mayMove && !kept.restoreDates() ? writeDates(db, stale, checked) : [];
   const isFiled = kept.restoreFiling(dated);
   const moved = [...stale, ...copies, ...dated];
   // A build moves more meetings than a call takes arguments.

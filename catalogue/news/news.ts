@@ -2,9 +2,11 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { awaitsApproval, standingOf } from '#pipeline/public/standing.ts';
+import { markedOutcomes } from '#schemas/decision-summary.ts';
 import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { inOrganization, organizationField } from '../organizations.ts';
+import { subjectTitle } from '../tables/items.ts';
 import { shownBodyName } from '../tables/meeting-bodies.ts';
 import { isHeld, isMeeting } from '../tables/views.ts';
 import { earlierVersions, lostItems, unorderedVersions } from '../versions/lists.ts';
@@ -110,16 +112,26 @@ const documentsOf = (db: DatabaseSync, { since, organization }: Query): Document
     since,
   );
 
-function businessOf(db: DatabaseSync, meeting: string): News['meetings']['listed'][number]['business'] {
+type Item = News['meetings']['listed'][number]['business'][number];
+
+function outcomesOf(decisions: Parameters<typeof markedOutcomes>[0]): Pick<Item, 'outcomes' | 'uncertainOutcomes'> {
+  const marked = markedOutcomes(decisions);
+  return {
+    outcomes: marked.map(({ outcome }) => outcome),
+    uncertainOutcomes: marked.flatMap(({ outcome, uncertain }) => (uncertain ? outcome : [])),
+  };
+}
+
+function businessOf(db: DatabaseSync, meeting: string): Item[] {
   const items = rowsOf<{ item: string; number: string | null; title: string; outcomes: string }>(
     db,
-    `SELECT i.id AS item, i.number, i.title,
-        (SELECT json_group_array(DISTINCT iif(uncertain, 'unknown', outcome)) FROM decisions
+    `SELECT i.id AS item, i.number, ${subjectTitle} AS title,
+        (SELECT json_group_array(json_object('outcome', outcome, 'uncertain', uncertain) ORDER BY position) FROM decisions
         WHERE item = i.id AND +kind = 'business') AS outcomes
       FROM meetings m CROSS JOIN items i ON i.meeting = m.id WHERE m.meeting_key = ? AND m.part NOT NULL
         AND (i.classification IS NOT 'formal' OR outcomes <> '[]') ORDER BY m.part, i.position`,
     meeting,
-  ).map((item) => ({ ...item, outcomes: JSON.parse(item.outcomes) as string[] }));
+  ).map((item) => ({ ...item, ...outcomesOf(JSON.parse(item.outcomes)) }));
   const decided = items.filter(({ outcomes }) => outcomes.length > 0);
   return decided.length > 0 ? decided : items;
 }
@@ -148,7 +160,7 @@ function newHits(
   const listed = stepsOf(db, fresh.slice(-limit).reverse()).map(
     ({ item, document, number, title, date, body, decisions }) => ({
       ...{ item, number, title, date, body, ...fieldOf(document) },
-      outcomes: [...new Set(decisions.map(({ outcome, uncertain }) => (uncertain ? 'unknown' : outcome)))],
+      ...outcomesOf(decisions),
     }),
   );
   return fresh.length > 0 ? [{ id, name, total: fresh.length, listed }] : [];

@@ -33,6 +33,7 @@ export const searchTimeline = followedSearch.extend({
   steps: z
     .array(
       caseTimeline.shape.steps.element.extend({
+        page: z.int().describe('of `match`'),
         match: markedText.nullable().describe('the passage or title that has the words'),
         missing: z.array(z.string()).describe('the words of a question that it lacks'),
       }),
@@ -65,7 +66,8 @@ const item = z.object({
   item: z.string(),
   number: optionalText,
   title: z.string(),
-  outcomes: z.array(z.string()).describe('an uncertain one is `unknown`'),
+  outcomes: z.array(z.string()),
+  uncertainOutcomes: z.array(z.string()).describe('those of them that may be misread'),
 });
 
 export const news = z.object({

@@ -7,23 +7,24 @@ import { type Step, stepReader } from '../case-thread.ts';
 import { organizationTest } from '../organizations.ts';
 import { expandQuery } from '../search/expansion.ts';
 import { searchLimits } from '../search/limits.ts';
+import type { PartialItems } from '../search/partial.ts';
 import { parseQuery } from '../search/query-syntax.ts';
-import { isQuestion } from '../search/questions.ts';
-import { dateOrder, hitReader, type PartialHit, search as runSearch } from '../search/search.ts';
+import { isQuestion, nearAnswers } from '../search/questions.ts';
+import { dateOrder, hitReader } from '../search/search.ts';
 import { type FollowedSearch, type SearchTimeline, searchTimeline } from './schema.ts';
 
 const maxSteps = 1_000;
 
-/** Oldest first. Few items have all the words of a question, so it also has the nearest results, as its search shows them. */
-function matchesOf(db: DatabaseSync, query: ItemsQuery): { items: string[]; nearest: readonly PartialHit[] } {
+/** Oldest first. Few items have all the words of a question, so it also has the good ones among the nearest results. */
+function matchesOf(db: DatabaseSync, query: ItemsQuery): { items: string[]; nearest?: PartialItems } {
   const items = matchingItems(db, { ...query, sort: 'oldest' }, -1);
-  if (items.length >= searchLimits.fewHits || !query.q || !isQuestion(query.q)) return { items, nearest: [] };
-  const { partial: nearest = [] } = runSearch(db, query.q, filtersOf(query), maxSteps);
+  if (items.length >= searchLimits.fewHits || !query.q || !isQuestion(query.q)) return { items };
+  const nearest = nearAnswers(db, query.q, filtersOf(query), items);
   const sorted = db
     .prepare(
       `SELECT s.item FROM search_items s WHERE s.item IN (SELECT value FROM json_each(?)) ORDER BY ${dateOrder('oldest')}`,
     )
-    .all(JSON.stringify([...items, ...nearest.map(({ item }) => item)]));
+    .all(JSON.stringify([...items, ...nearest.items.map(({ item }) => item)]));
   return { items: sorted.map(({ item }) => String(item)), nearest };
 }
 
@@ -54,11 +55,13 @@ export function timelineOf(db: DatabaseSync, search: FollowedSearch, organizatio
   const items = all.filter((item) => isOwn(item.slice(0, item.indexOf('.'))));
   const { q } = search.query;
   const hitOf = q ? hitReader(db, expandQuery(db, parseQuery(q), null)) : undefined;
+  const nearHitOf = nearest && hitReader(db, nearest);
   const steps = stepsOf(db, items.slice(-maxSteps)).map((step) => {
-    const partial = nearest.find(({ item }) => item === step.item);
-    const { snippet, title } = partial ?? hitOf?.(step.item, false) ?? {};
+    const partial = nearest?.items.find(({ item }) => item === step.item);
+    const { snippet, title } = (partial ? nearHitOf : hitOf)?.(step.item, false) ?? {};
     const match = [snippet, title].find((each) => each?.highlights.length) ?? null;
-    return { ...step, references: step.ways, match, missing: partial?.missing ?? [] };
+    const page = (match === snippet && snippet?.page) || step.page;
+    return { ...step, page, references: step.ways, match, missing: partial?.missing ?? [] };
   });
   return searchTimeline.parse({ ...search, total: items.length, steps });
 }

@@ -25,7 +25,15 @@ export interface PartialItems {
   /** The words to highlight. */
   readonly wanted: ExpandedQuery['wanted'];
   /** Best first. */
-  readonly items: readonly { readonly item: string; readonly missing: string[]; readonly byCompound: boolean }[];
+  readonly items: readonly {
+    readonly item: string;
+    readonly missing: string[];
+    readonly byCompound: boolean;
+    /** Of the weight of all the words, from 0 to 1. */
+    readonly share: number;
+    /** It has a required phrase, two of the main words, or half of them. */
+    readonly hasSeveral: boolean;
+  }[];
 }
 
 interface Word extends SoughtWord {
@@ -54,7 +62,11 @@ export function partialItems(db: DatabaseSync, search: PartialSearch, limit: num
   const inCompounds = words
     .filter(({ role, terms }) => role === 'main' && terms.some(({ compounds }) => compounds.size > 0))
     .map(({ terms, entries }) => ({ entries, forms: keysOf(db, anyOf(terms, false)) }));
+  const main = words.filter(({ role }) => role === 'main');
+  const needed = main.length < wanted.length ? 0 : Math.min(2, main.length / 2);
   const items = best.map(({ key, item }) => ({
+    share: Math.sqrt(factors.get(key) ?? 0),
+    hasSeveral: main.filter(({ entries }) => entries.has(key)).length >= needed,
     item,
     missing: words.filter(({ entries }) => !entries.has(key)).map(({ text }) => text),
     byCompound: inCompounds.some(({ entries, forms }) => entries.has(key) && !forms.has(key)),

@@ -3,8 +3,9 @@ import type { DatabaseSync } from 'node:sqlite';
 import { expandQuery } from './expansion.ts';
 import { searchLimits } from './limits.ts';
 import { minorWords } from './minor-words.ts';
-import { wordsOf } from './partial.ts';
+import { type PartialItems, partialItems, wordsOf } from './partial.ts';
 import { parseQuery } from './query-syntax.ts';
+import { prepare, type SearchOptions } from './search.ts';
 
 /** So many words are seldom all in one item. */
 const questionWords = 4;
@@ -16,6 +17,26 @@ export function isQuestion(query: string): boolean {
   const opensQuestion =
     typed.length > 2 && Object.values(minorWords()).some(({ questions }) => questions.includes(first));
   return query.includes('?') || typed.length >= questionWords || opensQuestion;
+}
+
+/** Of the weight that the best hit has. */
+const goodShare = 2 / 3;
+
+/** The partial matches that may answer a question: those with several of its words, which weigh nearly as much as the best. */
+export function nearAnswers(
+  db: DatabaseSync,
+  question: string,
+  options: SearchOptions,
+  complete: readonly string[],
+): PartialItems {
+  const { wanted, items } = partialItems(
+    db,
+    { ...prepare(db, question, options), complete },
+    searchLimits.partialRanked,
+  );
+  const near = items.filter(({ hasSeveral }) => hasSeveral);
+  const best = complete.length > 0 ? 1 : Math.max(...near.map(({ share }) => share));
+  return { wanted, items: near.filter(({ share }) => share >= goodShare * best) };
 }
 
 const word = /[\p{L}\p{N}][\p{L}\p{N}\p{M}.,'’-]*/gu;

@@ -116,7 +116,7 @@ interface Prepared {
   readonly sort: SortOrder;
 }
 
-function prepare(db: DatabaseSync, typed: string, options: SearchOptions): Prepared {
+export function prepare(db: DatabaseSync, typed: string, options: SearchOptions): Prepared {
   const { language } = parseFilter(options);
   const query = { ...expandQuery(db, parseQuery(typed), language), outcome: options.outcome };
   return { typed, query, conditions: conditionsOf(db, options), language, sort: options.sort ?? 'relevance' };

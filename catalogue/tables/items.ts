@@ -121,3 +121,9 @@ export const attachments = table({
   indices: ['reference'],
 });
 export type AttachmentRow = Row<typeof attachments>;
+
+/** What the item `i` is about: its title, unless that is only a label within another item. */
+export const subjectTitle = 'coalesce((SELECT title FROM items WHERE id = i.subject_item), i.title)';
+
+/** The number of items of the document `d`, with its sub-items. */
+export const itemCount = '(SELECT count(*) FROM items WHERE meeting = d.id)';

@@ -5,6 +5,7 @@ import { rowsOf } from '../check-up/rows.ts';
 import { paperKinds } from '../links/papers/documents.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
 import { rules } from '../links/rules.ts';
+import { itemCount } from '../tables/items.ts';
 import { unorderedReason } from './order.ts';
 import { idsIn, orderedIn, type VersionList } from './repository.ts';
 import { arrivalOf, storedVersionsIn } from './tables.ts';
@@ -120,9 +121,7 @@ export function doubtedVersions(db: DatabaseSync): Pick<EarlierVersion, 'id' | '
 
 /** By its id, each last version that has at most half the items of the one that it followed, until a person orders them. */
 export function lostItems(db: DatabaseSync, earlier: readonly EarlierVersion[]): Map<string, LostItems> {
-  const size = db.prepare(
-    `SELECT (SELECT count(*) FROM items WHERE meeting = d.id AND level = 1) AS items, characters FROM documents d WHERE id = ?`,
-  );
+  const size = db.prepare(`SELECT ${itemCount} AS items, characters FROM documents d WHERE id = ?`);
   const followed = earlier.filter(({ cameFirst, isOrdered }) => cameFirst && !isOrdered);
   return new Map(
     [...Map.groupBy(followed, ({ successor }) => successor)].flatMap(([id, [previous]]) => {

@@ -2,6 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { textOrNull } from '#catalogue/links/values.ts';
 import { takenDownIds } from '#catalogue/protection/taken-down.ts';
+import { itemCount } from '#catalogue/tables/items.ts';
 import { withOrder, withoutApart, withTakenOut } from '#catalogue/versions/changes.ts';
 import { earlierVersions, lostItems, unorderedVersions } from '#catalogue/versions/lists.ts';
 import { byPrecedence } from '#catalogue/versions/order.ts';
@@ -114,7 +115,7 @@ async function versionsOf(context: TaskContext, id: string): Promise<MeetingVers
 function describe(db: DatabaseSync, ids: readonly string[]): MeetingVersions['versions'] {
   const select = db.prepare(
     `SELECT id, coalesce(path, name) AS path, nullif(${arrivalOf('d')}, '') AS arrived,
-      (SELECT count(*) FROM items WHERE meeting = d.id AND level = 1) AS items FROM documents d WHERE id = ?`,
+      ${itemCount} AS items FROM documents d WHERE id = ?`,
   );
   return ids.flatMap((id) => select.all(id).map((row) => ({ ...row }))) as MeetingVersions['versions'];
 }

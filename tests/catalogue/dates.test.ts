@@ -107,10 +107,18 @@ describe('the date of a meeting', () => {
     expect(await dated(minutes('board-2019-05-07', '2019-05-14'))).toMatchObject({ date: '2019-05-14', warning });
   });
 
+  it.each<[Partial<Meeting>, string | null]>([
+    [{}, 'it also prints that day with another year'],
+    [{ previousMeeting: '2018-05-07' }, null],
+  ])('that prints two years, with %o, has the warning %s', async (fields, warning) => {
+    const record = minutes('board', '2019-05-07', { title: 'Minutes of 7 May 2019, 7 May 2018', ...fields });
+    expect(await dated(record)).toMatchObject({ date: '2019-05-07', warning });
+  });
+
   it.each([
     ['board_2023_01_final', '19 January 2023', "the file's name gives another date"],
     ['board', '19 January 2023', 'the page header gives another year'],
-    ['board_2022_01', '19 January 2023', null],
+    ['board_2022_01', '19 January 2023', 'the page header gives another year'],
     ['board', 'Printed 3 February 2022', null],
   ])('of %s with the page header "%s" has the warning %s', async (name, header, warning) => {
     const record = minutes(name, '2022-01-19');

@@ -1,8 +1,9 @@
 // The nearest results: items that have only some of the words of a search.
 import { describe, expect, it } from 'vitest';
 import { facetsOf } from '#catalogue/browse/facets.ts';
-import { matchingItems } from '#catalogue/browse/matching-items.ts';
+import { itemsQuery, matchingItems } from '#catalogue/browse/matching-items.ts';
 import { resultsOf, resultsQuery } from '#catalogue/browse/results.ts';
+import { hitsOf } from '#catalogue/news/timeline.ts';
 import { searchLimits } from '#catalogue/search/limits.ts';
 import { markedByCapitals, soughtWords } from '#catalogue/search/partial-rules.ts';
 import { parseQuery } from '#catalogue/search/query-syntax.ts';
@@ -41,6 +42,24 @@ describe('a question', () => {
   ])('in %s finds its subject: %s', async (language, question, subject, other, missing) => {
     const file = await catalogueOf(record(language, [other, subject]));
     expect(nearest(file, question)).toEqual([[subject, ...missing]]);
+  });
+
+  it.each([
+    ['When was the school pond fence repaired?', [1, 2]],
+    ['Who will pay for dredging the pond at the mill?', [3]],
+    ['Who will pay for the new skate park fence?', []],
+  ])('keeps only its good hits when it is followed: %s', async (q, numbers) => {
+    const good = ['School pond fence', 'Repairs to the school pond', 'Pond dredging'];
+    const minutes = record('en', [
+      ...good,
+      'Pond life',
+      'Fence repairs',
+      'Fence paint',
+      'School meals',
+      'Road repairs',
+    ]);
+    const hits = reading(await catalogueOf(minutes), (db) => hitsOf(db, itemsQuery.parse({ q })));
+    expect(hits).toEqual(numbers.map((number) => `${minutes.id}.i${number}`));
   });
 
   it('loses the stop words of its own language, but not those of others', async () => {

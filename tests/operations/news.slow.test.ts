@@ -141,7 +141,7 @@ it('publishes a search only on request, with its public hits and without masked 
 });
 
 it('stays short after a large import', () => {
-  const item = { item: 'a.i1', number: '1', title: 'Roof '.repeat(99), outcomes: ['adopted'] };
+  const item = { item: 'a.i1', number: '1', title: 'Roof '.repeat(99), outcomes: ['adopted'], uncertainOutcomes: [] };
   const meeting = { id: 'a', date: '2024-01-01', body: 'Council', file: 'a.pdf' };
   const many = <Entry>(entry: Entry) => ({ total: 2000, listed: Array(200).fill(entry) });
   const none = { total: 0, listed: [] };

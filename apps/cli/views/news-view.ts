@@ -2,6 +2,7 @@
 
 import pc from 'picocolors';
 import type { News } from '#catalogue/news/schema.ts';
+import { markedOutcome } from '#exports/labels.ts';
 import { type MissingMeeting, missingText } from '#schemas/missing-meeting.ts';
 import { bodyText } from '#schemas/organization.ts';
 import type { LostCorrection, UnorderedVersions } from '#schemas/replacement.ts';
@@ -110,5 +111,10 @@ const meetingText = ({
 }: Pick<News['waiting']['listed'][number], 'date' | 'body' | 'organization'>): string =>
   pc.cyan(`${date ?? 'no date'} ${oneLine(bodyText(names), names.organization ? 80 : 40)}`.trim());
 
-const itemText = ({ title, outcomes }: Item, most: number): string =>
-  [oneLine(title, most), ...outcomes.flatMap((one) => (one === 'unknown' ? [] : pc.green(one)))].join('  ');
+const itemText = ({ title, outcomes, uncertainOutcomes }: Item, most: number): string =>
+  [
+    oneLine(title, most),
+    ...outcomes.flatMap((one) =>
+      one === 'unknown' ? [] : pc.green(markedOutcome(one, uncertainOutcomes.includes(one))),
+    ),
+  ].join('  ');

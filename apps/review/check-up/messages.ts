@@ -9,6 +9,7 @@ const counted = (count: number, one: string, several: string): string =>
 const danishReasons: Readonly<Record<string, string>> = {
   "the file's name gives another date": 'filnavnet angiver en anden dato',
   'the page header gives another year': 'sidehovedet angiver et andet år',
+  'it also prints that day with another year': 'referatet har også den dato med et andet år',
   'the printed weekday does not fit': 'ugedagen i referatet passer ikke',
   'it calls a later meeting the previous one': 'det kalder et senere møde for det forrige',
   'it is out of order in its file': 'det bryder rækkefølgen i filen',

@@ -37,7 +37,8 @@ export function Toolbar(): ReactNode {
   const outline = useMeetingOutline();
   // The catalogue takes a moment to follow a correction, which must show at once.
   const body = (outline?.printedBody === meeting.body ? outline.body : null) ?? meeting.body;
-  const title = joined(body ?? meeting.title ?? file.name, meeting.date && format.date(meeting.date));
+  const date = (outline?.printedDate === meeting.date ? outline.date : null) ?? meeting.date;
+  const title = joined(body ?? meeting.title ?? file.name, date && format.date(date));
   useTitle(title);
   const organization =
     (outline?.printedOrganization === meeting.organization ? outline.organization : null) ?? meeting.organization;

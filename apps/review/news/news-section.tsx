@@ -141,14 +141,14 @@ function Group({ title, total, children = [] }: GroupProps): ReactNode {
 
 type ItemProps = News['meetings']['listed'][number]['business'][number] & { readonly place?: string };
 
-function Item({ item, title, outcomes, place }: ItemProps): ReactNode {
+function Item({ item, title, outcomes, uncertainOutcomes, place }: ItemProps): ReactNode {
   return (
     <li className="row">
       <Link className="clamped" href={links.meeting(item)}>
         {title}
       </Link>
       {outcomes.map((outcome) => (
-        <OutcomeBadge key={outcome} outcome={outcome} uncertain={false} />
+        <OutcomeBadge key={outcome} outcome={outcome} uncertain={uncertainOutcomes.includes(outcome)} />
       ))}
       {place && <span className="muted">{place}</span>}
     </li>

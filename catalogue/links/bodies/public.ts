@@ -31,7 +31,8 @@ export function readFilings(db: DatabaseSync): Map<string, Filing> {
   );
   const rows = rowsOf<Heading & Omit<Filing, 'heading' | 'bodies'> & { id: string }>(
     db,
-    `SELECT id, organization, body, m.title, scope, body_reason AS reason, answer, default_currency AS currency, kind
+    `SELECT id, organization, body, m.title, scope, body_reason AS reason, answer, default_currency AS currency, kind,
+        iif(date_inferred, NULL, date) AS date
       FROM meetings m JOIN documents USING (id) JOIN link_signatures ON meeting = id`,
   );
   const owners = paperOwners(db);

@@ -1,6 +1,6 @@
 // Chooses the date of a meeting whose record has none, or one that its file's name or its series contradicts.
 import { daysBetween, isoDate, lastPlainYear, nearestWithDay } from '#extractors/text/dates.ts';
-import { type Doubt, fitsWeekday, isDayOf, isOtherYear, type PrintedDay } from './evidence.ts';
+import { type Doubt, fitsWeekday, isDayOf, isOtherYear, type PrintedDay, printsOtherYear } from './evidence.ts';
 import { covers, type NamedDate } from './file-names.ts';
 import type { Member, Series } from './series.ts';
 
@@ -23,8 +23,9 @@ const nearDays = 150;
 /** Independent signs that it takes to overrule a printed year. */
 const yearWitnesses = 2;
 
-/** Null if the record's date, or its lack of one, stands. */
-export function chooseDate(doubt: Doubt, own: Member, series: Series): ChosenDate | null {
+/** Null if the record's date, or its lack of one, stands. For public output, `filed` is the printed date that the full catalogue has chosen. */
+export function chooseDate(doubt: Doubt, own: Member, series: Series, filed?: string | null): ChosenDate | null {
+  if (filed) return filed === doubt.date ? null : { date: filed, source: 'file name', isInferred: false };
   const given: Case = { ...doubt, own, series, trusted: series.trusted(doubt.named) };
   const rules =
     doubt.date === null
@@ -47,7 +48,8 @@ export function warningOf(doubt: Doubt, own: Member, series: Series): string | n
   // A name that agrees with the page header needs no series to vouch for it.
   if (!isNamed(date) && (series.trusted(named).length > 0 || inMargins.some(isNamed)))
     return "the file's name gives another date";
-  if (!isNamed(date) && inMargins.some((iso) => isOtherYear(iso, date))) return 'the page header gives another year';
+  if (inMargins.some((iso) => isOtherYear(iso, date))) return 'the page header gives another year';
+  if (printsOtherYear(printed, date, own)) return 'it also prints that day with another year';
   if (printed.some((each) => isDayOf(each, date) && !fitsWeekday(each, date)))
     return 'the printed weekday does not fit';
   return own.previous !== null && own.previous > date ? 'it calls a later meeting the previous one' : null;

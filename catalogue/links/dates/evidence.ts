@@ -9,8 +9,10 @@ import { fold } from '#extractors/text/folding.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { isConfirmed } from '#schemas/confirmation.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
+import { maskedName } from '#schemas/redacted-text.ts';
 import { calendarFor, weekdaysFor } from './calendars.ts';
 import { covers, type NamedDate, readFileName } from './file-names.ts';
+import type { Member } from './series.ts';
 
 /** `agreed_orders` lists the readings of the name that fit the record's date; it is null if either has no date. */
 export const dateDefinitions: readonly string[] = [
@@ -84,7 +86,8 @@ export function dateEvidenceOf(record: MinutesRecord, context: Context): DateEvi
   const { pattern, readings } = readFileName(file.path ?? file.name, language);
   const agreed = readings.filter((reading) => meeting.date !== null && covers(reading, meeting.date));
   const agreedOrders = meeting.date === null || readings.length === 0 ? null : agreed.map(({ order }) => order).join();
-  const doubt = context.isDateMasked ? null : doubtOf(record, context, readings, agreedOrders === '');
+  const mayHaveOtherName = agreedOrders === '' || file.name.startsWith(maskedName);
+  const doubt = context.isDateMasked ? null : doubtOf(record, context, readings, mayHaveOtherName);
   return { series: `${language} ${pattern}`, agreedOrders, doubt };
 }
 
@@ -112,7 +115,7 @@ function doubtOf(
   record: MinutesRecord,
   { passages, text, isReviewed }: Context,
   named: readonly NamedDate[],
-  hasOtherName: boolean,
+  mayHaveOtherName: boolean,
 ): Doubt | null {
   const { meeting, language, supplied, file } = record;
   const { date, previousMeeting, yearInferred = false } = meeting;
@@ -127,7 +130,11 @@ function doubtOf(
   );
   const inMargins = date === null || running.includes(date) ? [] : [...new Set(running)];
   const isContradicted =
-    hasOtherName || hasOtherWeekday || isTooEarly || inMargins.some((iso) => isOtherYear(iso, date));
+    mayHaveOtherName ||
+    hasOtherWeekday ||
+    isTooEarly ||
+    printsOtherYear(all, date, { previous: previousMeeting, next: meeting.nextMeeting }) ||
+    inMargins.some((iso) => isOtherYear(iso, date));
   if (date !== null && !yearInferred && !isContradicted) return null;
   // A reviewer may have deleted a printed date.
   const isCorrected = date === null && isConfirmed(meeting, ['date']);
@@ -176,6 +183,19 @@ export function isDayOf({ day, month }: PrintedDay, iso: string): boolean {
 /** True if no weekday is printed. */
 export function fitsWeekday({ weekday }: PrintedDay, iso: string): boolean {
   return weekday === null || weekday === weekdayOf(iso);
+}
+
+/** An annual meeting may have the day of the one before or after it. */
+export function printsOtherYear(
+  printed: readonly PrintedDay[],
+  date: string | null,
+  { previous, next }: Pick<Member, 'previous' | 'next'>,
+): boolean {
+  return printed
+    .flatMap(
+      ({ year, month, day, twoDigitYear }) => (year !== null && !twoDigitYear && isoDate(year, month, day)) || [],
+    )
+    .some((iso) => isOtherYear(iso, date) && iso !== previous && iso !== next);
 }
 
 /** The same day of another year. */

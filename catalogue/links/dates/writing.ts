@@ -1,6 +1,7 @@
 // Writes the dates that follow from file names and series. They are found before the bodies, which rest on them.
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { entriesOfMeetings } from '#catalogue/search/definitions.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
 import { chooseDate, warningOf } from './choice.ts';
 import type { Doubt } from './evidence.ts';
 import { type Member, seriesOf } from './series.ts';
@@ -19,7 +20,7 @@ const memberSql = `json_object('id', m.id, 'path', coalesce(d.path, d.name), 'da
   'previous', m.previous_meeting, 'next', m.next_meeting, 'agreedOrders', json('["' || replace(l.agreed_orders, ',', '","') || '"]'))`;
 
 /** `stale` has the `series` of each deleted meeting. Returns the old and new placement of each whose date has changed. */
-export function writeDates(db: DatabaseSync, stale: readonly Row[]): Row[] {
+export function writeDates(db: DatabaseSync, stale: readonly Row[], checked?: Checked): Row[] {
   const members = db.prepare(`SELECT json_group_array(${memberSql}) AS json ${inSeries}`);
   const doubted = db.prepare(
     `SELECT m.id, m.scope, m.body_id, m.date, m.date_source, m.date_warning, ${memberSql} AS member, l.doubt
@@ -37,7 +38,7 @@ export function writeDates(db: DatabaseSync, stale: readonly Row[]): Row[] {
     const series = seriesOf(JSON.parse(String(members.get(key)?.json)));
     for (const row of doubted.all(key)) {
       const [doubt, own]: [Doubt, Member] = [JSON.parse(String(row.doubt)), JSON.parse(String(row.member))];
-      const chosen = chooseDate(doubt, own, series);
+      const chosen = chooseDate(doubt, own, series, checked?.[own.id]?.filing?.date);
       const date = chosen?.date ?? doubt.date;
       const source = chosen?.source ?? (date === null ? null : 'document');
       const warning = chosen ? doubt.date && `the document gives ${doubt.date}` : warningOf(doubt, own, series);

@@ -1,4 +1,4 @@
-// Repairs the dates of a site as the catalogue does, but only from the public views of the documents that may be published.
+// Gives a site the dates of the catalogue. It infers one only from the public views of the documents that may be published.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { chooseDate } from '#catalogue/links/dates/choice.ts';
@@ -26,7 +26,10 @@ export function datingWriter(db: DatabaseSync): (file: string, verdict: Verdict,
 type Row = Record<'id' | 'file' | 'series' | 'member', string> & Record<'doubt' | 'repaired', string | null>;
 
 /** The repaired dates by document, and the files that were written with other dates. */
-export function repairDates(db: DatabaseSync): { dates: Map<string, string>; outdated: Set<string> } {
+export function repairDates(
+  db: DatabaseSync,
+  filedDate: (id: string) => string | null | undefined,
+): { dates: Map<string, string>; outdated: Set<string> } {
   const rows = rowsOf<Row>(
     db,
     'SELECT * FROM site_dates WHERE series IN (SELECT series FROM site_dates WHERE doubt NOT NULL OR repaired NOT NULL)',
@@ -35,7 +38,7 @@ export function repairDates(db: DatabaseSync): { dates: Map<string, string>; out
   for (const own of Map.groupBy(rows, ({ series }) => series).values()) {
     const series = seriesOf(own.map(({ member }) => JSON.parse(member)));
     for (const { id, member, doubt } of own) {
-      const chosen = doubt === null ? null : chooseDate(JSON.parse(doubt), JSON.parse(member), series);
+      const chosen = doubt === null ? null : chooseDate(JSON.parse(doubt), JSON.parse(member), series, filedDate(id));
       if (chosen) dates.set(id, chosen.date);
     }
   }

@@ -61,7 +61,7 @@ export async function updateCache(
     const advance = run.startStep('read', incoming.length);
     for (const file of incoming) await add(file).then(() => advance());
     // A date decides whether the filter admits a document, so it is judged again.
-    const { dates, outdated } = repairDates(db);
+    const { dates, outdated } = repairDates(db, (id) => run.store.checked[id]?.filing?.date);
     stale.push(...deleteFiles(db, [...outdated]));
     for (const file of files.values()) if (outdated.has(file.id)) await add(file, dates);
     run.announce?.('links', incoming.length);

@@ -126,6 +126,19 @@ it('cancels a question and keeps it, and shows a failure', async () => {
   expect(await panel.getByLabel('Ask a follow-up question').inputValue()).toBe('Anything else?');
 });
 
+it('follows a question with its good hits only, at their pages', async () => {
+  const search = page.url();
+  await page.goto(`/search?${new URLSearchParams({ q: 'Who was awarded the roof contract by the pond?' })}`);
+  await page.getByRole('link', { name: /Pond/ }).waitFor();
+  await page.getByRole('button', { name: 'Follow this search' }).click();
+  await page.getByRole('button', { name: 'Follow', exact: true }).click();
+  await page.locator('.case-step').first().waitFor();
+  expect(await page.locator('.case-step').allTextContents()).toEqual([
+    expect.stringMatching(/Hall roof\D{1,9}2\D.*pond/),
+  ]);
+  await page.goto(search);
+});
+
 it('says in Danish what the answers cover', async () => {
   await page.evaluate("localStorage.setItem('minutebook.language', 'da')");
   await page.reload();
