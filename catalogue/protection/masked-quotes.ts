@@ -24,7 +24,11 @@ const known = new Map<string, { readonly fingerprint: string; readonly quotes: r
 /** Returns a test for text that has masked words or an identity number. If a mask cannot be read, every text has. */
 export async function maskTestFor(store: ProtectedStore): Promise<(text: string) => boolean> {
   const quotes = await maskedQuotes(store);
-  if (quotes === null) return () => true;
+  return quotes === null ? () => true : quotesTest(quotes);
+}
+
+/** The same test for some quotes. */
+export function quotesTest(quotes: ReadonlySet<string>): (text: string) => boolean {
   const names = new Set(quotes.values().flatMap((quote) => quote.match(nameInPassage) ?? [])).difference(quotes);
   const tests = [
     // Nobody is asked about a doubtful match in such text, so it counts unless it probably names someone else.

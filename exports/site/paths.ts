@@ -22,9 +22,11 @@ export const paths = {
   downloads: 'downloads.html',
   documents: 'documents.html',
   people: 'people.html',
+  organizations: 'organizations.html',
   style: 'assets/site.css',
   script: 'assets/search.js',
   decisionsScript: 'assets/decisions.js',
+  forwardScript: 'assets/forward.js',
   queryScript: 'assets/query.js',
   partialScript: 'assets/partial.js',
   stemmer: (language: string) => `search/stemmer-${language}.js`,
@@ -43,13 +45,13 @@ const page = String.raw`(?:-\d{1,6})?\.html`;
 const anyId = `[0-9a-f]{${idDigits}}`;
 const sitePath = new RegExp(
   `^(?:${[
-    `(?:index|search|decisions|downloads|documents|people|years/${anyYear}|(?:matters|people|searches)/${anyId})${page}`,
+    `(?:index|search|decisions|downloads|documents|people|organizations|years/${anyYear}|(?:matters|people|searches)/${anyId})${page}`,
     `bodies/[a-z0-9-]{1,120}/(?:index|matters|${anyYear})${page}`,
     String.raw`feed\.xml|feeds/[a-z0-9-]{1,120}\.xml|searches/${anyId}\.xml|decisions/${anyYear}\.js`,
     String.raw`organizations/[a-z0-9-]{1,120}/(?:index\.html|feed\.xml)`,
     String.raw`meetings/${anyId}\.(?:html|pdf|json)`,
     String.raw`downloads/${anyYear}(?:\.json|-(?:meetings|decisions|votes)\.csv)`,
-    String.raw`sitemap(?:-\d{1,6})?\.xml|assets/(?:site\.css|(?:search|query|partial|decisions)\.js)|search/(?:shards\.json|(?:pagefind|stemmer-[a-z]{2,3})\.js)`,
+    String.raw`sitemap(?:-\d{1,6})?\.xml|assets/(?:site\.css|(?:search|query|partial|decisions|forward)\.js)|search/(?:shards\.json|(?:pagefind|stemmer-[a-z]{2,3})\.js)`,
     String.raw`search/[a-z]{2,3}-[0-9a-f]{20}/(?:(?:index|fragment|filter)/)?\w[\w.-]{1,100}`,
   ].join('|')})$`,
 );

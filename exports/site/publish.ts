@@ -139,9 +139,9 @@ function assets(logo: string): SiteFile[] {
   const read = (file: string): string => readFileSync(path.join(siteAssetsFolder, path.basename(file)), 'utf8');
   return [
     [paths.style, read(paths.style) + logo],
-    [paths.script, read(paths.script)],
-    [paths.decisionsScript, read(paths.decisionsScript)],
-    [paths.queryScript, read(paths.queryScript)],
+    ...[paths.script, paths.decisionsScript, paths.queryScript, paths.forwardScript].map(
+      (file): SiteFile => [file, read(file)],
+    ),
     [paths.partialScript, partialScript()],
   ];
 }

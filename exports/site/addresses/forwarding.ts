@@ -2,7 +2,7 @@
 import { mostFrequent } from '#catalogue/links/frequency.ts';
 import { hasPage, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
-import { html } from '../pages/html.ts';
+import { type Html, html } from '../pages/html.ts';
 import { page, rootOf } from '../pages/layout.ts';
 import type { Site } from '../pages/site.ts';
 import { paths, shortId, undated } from '../paths.ts';
@@ -17,6 +17,9 @@ interface Inputs {
   readonly published: ReadonlyMap<string, Meeting>;
   readonly mayShow: NameTest;
 }
+
+const forwardingHead = (root: string): Html =>
+  html`<meta name="robots" content="noindex"><script src="${root}${paths.forwardScript}" defer></script>`;
 
 /** The address of a superseded draft leads to the version that replaced it, and that of an extract to its item. */
 export function addVersionPages(site: Site, { published }: Inputs): void {
@@ -43,7 +46,7 @@ export function addVersionPages(site: Site, { published }: Inputs): void {
     const head = {
       path: paths.meeting(String(id)),
       title: isPart ? text.inMeeting : text.replaced,
-      head: html`<meta name="robots" content="noindex">`,
+      head: forwardingHead('../'),
     };
     return page(site, head, html`<p><a href="../${link}">${isPart ? text.openMeeting : text.currentVersion}</a></p>`);
   });
@@ -153,6 +156,6 @@ async function mayKeep(file: string, address: Address, inputs: Inputs): Promise<
 
 function movedPage(site: Site, path: string, target: string): SiteFile {
   const link = rootOf(path) + target;
-  const head = html`<meta name="robots" content="noindex"><meta http-equiv="refresh" content="0; url=${link}">`;
+  const head = html`${forwardingHead(rootOf(path))}<meta http-equiv="refresh" content="0; url=${link}">`;
   return page(site, { path, title: site.text.moved, head }, html`<p><a href="${link}">${site.text.newAddress}</a></p>`);
 }

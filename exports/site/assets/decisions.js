@@ -43,7 +43,7 @@ async function showMore() {
 }
 
 function select() {
-  const given = [...new FormData(form)].filter(([, value]) => value !== '');
+  const given = [...new FormData(form)].filter(([name, value]) => name !== 'q' && value !== '');
   history.replaceState(null, '', given.length > 0 ? `?${new URLSearchParams(given)}` : location.pathname);
   const wanted = given.flatMap(([name, value]) => (name === 'year' ? [] : `${name}=${value}`));
   const matches = ([filters]) => wanted.every((each) => filters.split(' ').includes(each));
@@ -65,6 +65,6 @@ for (const [name, value] of new URLSearchParams(location.search))
     form.elements[name].value = value;
 form.hidden = false;
 fallback.hidden = true;
-form.addEventListener('change', select);
+form.querySelector('.filters').addEventListener('change', select);
 more.addEventListener('click', () => showMore().then((first) => first?.querySelector('a').focus()));
 select();

@@ -101,7 +101,7 @@ function resultOf({ raw_url, meta, content, filters }, { source, marked, missing
   const day = new Date(meta.date ?? NaN);
   const date = Number.isNaN(day.getTime()) ? (meta.date ?? text.undated) : dates.format(day);
   const badges = (filters.badge ?? []).flatMap((outcome) => {
-    const label = labelOf('outcome', outcome);
+    const label = outcome !== 'unknown' && labelOf('outcome', outcome);
     return label ? [element('span', { className: `badge ${outcome}` }, label), ' '] : [];
   });
   const lines = JSON.parse(meta.lines ?? '[]');

@@ -1,15 +1,18 @@
 // The business that a meeting decided, as the home page, the feeds and the page of decisions show it.
 import { rowsOf } from '#catalogue/check-up/rows.ts';
+import { subjectTitle } from '#catalogue/tables/items.ts';
 import type { Outcome } from '#schemas/record.ts';
 import type { Meeting } from '../documents/archive.ts';
 import { withPlainBullets } from '../pages/bullets.ts';
 import { type Html, html } from '../pages/html.ts';
 import { langOf } from '../pages/layout.ts';
 import { type ListedItem, listedDecisions, type Site } from '../pages/site.ts';
-import { repeatsTitle, shortened } from '../statements.ts';
+import { isParagraph, printedText, repeatsTitle, shortened, shortTitle, withEllipsis } from '../statements.ts';
 
 /** Characters of a decision in a list. Its item has the rest. */
 const maxText = 400;
+/** Characters of a decision that names no subject: "This was agreed." */
+const maxBare = 30;
 
 export interface ListedDecision {
   readonly item: ListedItem;
@@ -21,17 +24,28 @@ export interface ListedDecision {
 /** Of one document, in printed order. */
 export function decisionsOf(site: Site, { id, language }: Meeting): ListedDecision[] {
   const items = new Map(site.itemsOf(id).map((item) => [item.id, item]));
-  return rowsOf<{ item: string; outcome: Outcome; text: string; operative: string | null }>(
+  return rowsOf<{
+    item: string;
+    outcome: Outcome;
+    text: string;
+    operative: string | null;
+    title: string;
+    printed: string | null;
+  }>(
     site.archive.db,
-    `SELECT x.item, x.outcome, x.text, x.operative FROM ${listedDecisions} WHERE i.meeting = ? ORDER BY i.position, x.position`,
+    `SELECT x.item, x.outcome, x.text, x.operative, ${subjectTitle} AS title, ${printedText} AS printed
+      FROM ${listedDecisions} WHERE i.meeting = ? ORDER BY i.position, x.position`,
     id,
-  ).flatMap(({ item: itemId, outcome, text, operative }) => {
+  ).flatMap(({ item: itemId, outcome, text, operative, title, printed }) => {
     const item = items.get(itemId);
     if (item === undefined) return [];
-    const [own, referred] = [repeatsTitle(text, item.title) ? null : text, operative].map(
-      (part) => part && shortened(withPlainBullets(part.split('\n'), language).join(' '), maxText),
+    // The link has only the start of a title that is a paragraph.
+    const subject = operative ?? (text.length <= maxBare && isParagraph(title) ? title : null);
+    const [own, referred] = [repeatsTitle(text, item.title) ? null : text, subject].map(
+      (part) =>
+        part && shortened(withPlainBullets(withEllipsis(part, printed).split('\n'), language).join(' '), maxText),
     );
-    return { item, outcome, text: [own, referred].filter(Boolean).join(' — ') };
+    return { item: { ...item, title: shortTitle(title) }, outcome, text: [own, referred].filter(Boolean).join(' — ') };
   });
 }
 

@@ -4,9 +4,9 @@ import { filtersFinding } from '#catalogue/outcomes.ts';
 import { bodyFilters, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { type Html, html, joined } from '../pages/html.ts';
-import { bodyLabel, kindLabel, page, sourceLabel } from '../pages/layout.ts';
+import { bodyLabel, kindLabel, organizationLabel, page, sourceLabel } from '../pages/layout.ts';
 import { bodyList } from '../pages/lists.ts';
-import { filterFields } from '../pages/search.ts';
+import { filterFields, queryField } from '../pages/search.ts';
 import type { Site } from '../pages/site.ts';
 import { paths } from '../paths.ts';
 import { keyOf } from '../version.ts';
@@ -43,7 +43,11 @@ export async function addDecisionPages(site: Site): Promise<void> {
 }
 
 function entriesOf(site: Site, meeting: Meeting): [filters: string, entry: Html][] {
-  const about = joined([bodyLabel(site, meeting), site.organizationOf(meeting.body), site.date(meeting.date)]);
+  const about = joined([
+    bodyLabel(site, meeting),
+    organizationLabel(site, '', site.organizationOf(meeting.body)),
+    site.date(meeting.date),
+  ]);
   return decisionsOf(site, meeting).map((decision) => [
     filtersOf(meeting, decision.outcome),
     html`<li>${decisionLine(site, meeting, decision, '')}<small>${about}${kindLabel(site, meeting)} ${sourceLabel(site, meeting)}</small></li>`,
@@ -56,7 +60,7 @@ function decisionsPage(site: Site, meetings: readonly Meeting[], years: readonly
   const data = { years, pageLength, text: { dateLocale, oneResult, results, noDecisions, decisionsFailed } };
   const latest = meetings.values().flatMap((meeting) => entriesOf(site, meeting).map(([, entry]) => entry));
   const content = html`<p class="lead">${text.decisionsLead}</p>
-<form id="filters" aria-label="${text.filterDecisions}" data-decisions="${JSON.stringify(data)}" hidden>${filterFields(site, { unknown: text.unknownOutcome })}</form>
+<form id="filters" action="${paths.search}" aria-label="${text.filterDecisions}" data-decisions="${JSON.stringify(data)}" hidden>${queryField(site)}${filterFields(site)}</form>
 <p id="status" role="status"></p>
 <ol id="results" class="rows results">${[...latest.take(pageLength)]}</ol>
 <button id="more" class="button" hidden>${text.moreResults}</button>

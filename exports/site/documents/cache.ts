@@ -14,7 +14,7 @@ const cacheKibibytes = 32 * 1024;
 
 const definitions = `
   CREATE TABLE site_listing (id TEXT PRIMARY KEY, checked TEXT NOT NULL, file TEXT NOT NULL) STRICT;
-  CREATE TABLE site_files (id TEXT PRIMARY KEY, fingerprint TEXT NOT NULL) STRICT;
+  CREATE TABLE site_files (id TEXT PRIMARY KEY, fingerprint TEXT NOT NULL, address TEXT) STRICT;
   CREATE TABLE site_documents (id TEXT PRIMARY KEY, file TEXT NOT NULL REFERENCES site_files(id) ON DELETE CASCADE,
     name TEXT NOT NULL, omission TEXT, reason TEXT, message TEXT, version TEXT, cleared INTEGER, reviewed INTEGER,
     withheld INTEGER, digest TEXT, size INTEGER, undecided TEXT, garbled TEXT) STRICT;

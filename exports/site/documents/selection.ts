@@ -8,6 +8,7 @@ import { garbledPages, uncheckedPages } from '#extractors/privacy/closures/unche
 import { type PublicDocument, publicDocumentOf } from '#pipeline/public/document.ts';
 import type { Omission } from '#pipeline/public/left-out.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
+import { withoutAddress } from '#pipeline/public/source-names.ts';
 import { publicMatches } from '#pipeline/public/undecided.ts';
 import { readPublicView, sourceOf } from '#pipeline/public/view.ts';
 import { type RecordRef, readRecord } from '#pipeline/store/records/repository.ts';
@@ -119,9 +120,11 @@ async function judgeRecord(
     isReviewed: reviewed,
     isDateMasked: masksDate(record, shown, view.fullText()),
   });
+  // The address of a volume also leads to its other meetings, which may be withheld.
+  const own = record.file.part && view.answer !== 'already-public' ? withoutAddress(shown) : shown;
   const content = {
     // A file name is not on the page, where a reviewer could mask it.
-    record: { ...shown, file: { ...shown.file, name: `${shortId(id)}.pdf` } },
+    record: { ...own, file: { ...shown.file, name: `${shortId(id)}.pdf` } },
     withheldItems: view.withheld.flatMap(({ type, id }) => (type === 'item' ? [id] : [])),
     withheldAttachments: view.withheld.filter(({ type }) => type === 'attachment').length,
     ...textOutsideItems(record, document),

@@ -19,6 +19,7 @@ import { withoutGuesses } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { datingWriter, repairDates } from './dates.ts';
 import { type Criteria, judge, type Verdict } from './selection.ts';
+import { type AddressFilter, addressFilter, withAddress } from './source-address.ts';
 import type { Run, StoredFile } from './sources.ts';
 
 export async function updateCache(
@@ -28,8 +29,10 @@ export async function updateCache(
   criteria: Criteria,
   edits: readonly LinkEdit[],
 ): Promise<void> {
-  const fingerprintOf = ({ records, revision, unapplied, damage }: StoredFile): string =>
+  const publicAddress = await addressFilter(run.store);
+  const fingerprintOf = ({ records, revision, unapplied, damage }: StoredFile, address: unknown): string =>
     keyOf(
+      address ? publicAddress(String(address)) : null,
       [criteria.filter, criteria.unreviewed, records.map(({ id }) => criteria.isOwn?.(id))],
       run.store.checked[records[0]?.id ?? '']?.answer,
       damage ?? revision,
@@ -38,20 +41,33 @@ export async function updateCache(
       records.map(({ id }) => run.store.checked[id]?.isTakenDown ?? run.store.checked[id]?.isUnordered),
       records.map(({ id }) => run.store.checked[id]?.filing?.kind),
     );
-  const rows = db.prepare('SELECT id, fingerprint FROM site_files').all();
-  const known = new Map(rows.map(({ id, fingerprint }) => [String(id), fingerprint]));
-  const incoming = [...files.values()].filter((file) => known.get(file.id) !== fingerprintOf(file));
+  const rows = db.prepare('SELECT * FROM site_files').all();
+  const known = new Map(rows.map((row) => [String(row.id), row]));
+  const incoming = [...files.values()].filter(
+    (file) => known.get(file.id)?.fingerprint !== fingerprintOf(file, known.get(file.id)?.address),
+  );
   const outgoing = [...known.keys()].filter((id) => !files.has(id)).concat(incoming.map(({ id }) => id));
   const editsKey = keyOf(edits, digestOfFilings(run.store.checked));
   const editsChanged = db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== editsKey;
   if (outgoing.length === 0 && !editsChanged) return;
   await inTransaction(db, async () => {
-    const [judgeFile, write, writeDating] = [fileJudge(run, criteria), verdictWriter(db), datingWriter(db)];
-    const addFile = db.prepare('INSERT INTO site_files VALUES (?, ?)');
+    const [judgeFile, write, writeDating] = [
+      fileJudge(run, criteria),
+      verdictWriter(db, publicAddress),
+      datingWriter(db),
+    ];
+    const addFile = db.prepare('INSERT INTO site_files VALUES (?, ?, ?)');
     const add = async (file: StoredFile, dates?: ReadonlyMap<string, string>): Promise<void> => {
       const verdicts = await judgeFile(file, dates);
+      const [address = null] = verdicts.flatMap(
+        (each) => ('content' in each && each.content.record.supplied?.sourceUrl) || [],
+      );
       // A repair need not change the fingerprint, so a file with an error is read again by every run.
-      addFile.run(file.id, verdicts.some(({ message }) => message !== undefined) ? '' : fingerprintOf(file));
+      addFile.run(
+        file.id,
+        verdicts.some(({ message }) => message !== undefined) ? '' : fingerprintOf(file, address),
+        address,
+      );
       for (const verdict of verdicts) {
         write(file, verdict, dates?.get(verdict.id));
         writeDating(file.id, verdict, dates?.get(verdict.id));
@@ -99,7 +115,10 @@ function fileJudge(
   };
 }
 
-function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict, repaired?: string) => void {
+function verdictWriter(
+  db: DatabaseSync,
+  publicAddress: AddressFilter,
+): (file: StoredFile, verdict: Verdict, repaired?: string) => void {
   const leaveOut = db.prepare(
     'INSERT INTO site_documents (id, file, name, omission, reason, message) VALUES (?, ?, ?, ?, ?, ?)',
   );
@@ -110,7 +129,9 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict, r
   return (file, verdict, repaired) => {
     const document = [verdict.id, file.id, verdict.name, verdict.omission ? JSON.stringify(verdict.omission) : null];
     if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
-    const { version, cleared, reviewed, undecided, garbled, digest, content } = verdict;
+    const { version, cleared, reviewed, undecided, garbled, digest } = verdict;
+    const address = publicAddress(verdict.content.record.supplied?.sourceUrl ?? '');
+    const content = { ...verdict.content, record: withAddress(verdict.content.record, address) };
     const { withheldItems, withheldAttachments, text } = content;
     const record = withDate(content.record, repaired);
     const rows = recordRows(withoutGuesses(record), version, '', {
@@ -135,7 +156,7 @@ function verdictWriter(db: DatabaseSync): (file: StoredFile, verdict: Verdict, r
       version,
       ...flags,
       withheld,
-      keyOf(digest, repaired, reviewed, record.documentKind, verdict.omission?.answer),
+      keyOf(digest, address, repaired, reviewed, record.documentKind, verdict.omission?.answer),
       size,
       JSON.stringify(undecided),
       JSON.stringify(garbled),

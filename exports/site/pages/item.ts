@@ -9,6 +9,7 @@ import { langOf, operativeText, outcomeBadges, sourceLabel } from './layout.ts';
 import { type PaperLink, paperList } from './papers.ts';
 import { paragraphs } from './paragraphs.ts';
 import type { Site } from './site.ts';
+import { withWholeRows } from './table-rows.ts';
 
 export interface ItemLinks {
   readonly anchor: string;
@@ -53,16 +54,16 @@ export function itemSection(
     return html`<div class="decision"><div class="label">${title || html`<strong>${text.decision}</strong>`} ${badges} ${sourceLabel(site, meeting)}</div>
 ${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${paragraphs(lines, meeting)}</div>`}${operatives}${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
   };
-  const sections = sectionsOf(item)
-    .filter((section) => !isShownElsewhere(section, item))
-    .map((section) => {
+  const sections = withWholeRows(sectionsOf(item).filter((section) => !isShownElsewhere(section, item))).map(
+    (section) => {
       const title = section.heading !== null && heading(section.heading, lang);
       const passages = passagesOf(section, decisions, item.votes);
       const [first] = passages;
       if (section.role === 'decision' && passages.length === 1 && first && title) return box(first, title);
       const plain = ({ lines }: Passage): Html => html`<div class="text" ${lang}>${paragraphs(lines, meeting)}</div>`;
       return [title, passages.map((passage) => (passage.decisions.length > 0 ? box(passage) : plain(passage)))];
-    });
+    },
+  );
   const otherDecisions = [...decisions].map((decision) => box({ lines: [decision.text], decisions: [decision] }));
   const details = joined(
     [

@@ -3,7 +3,7 @@ import { isPaperKind } from '#schemas/papers.ts';
 import type { Outcome } from '#schemas/record.ts';
 import { type Body, bodyNamesOf, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
-import { paths } from '../paths.ts';
+import { organizationKey, paths } from '../paths.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import { paragraphs } from './paragraphs.ts';
 import type { Organization, Site } from './site.ts';
@@ -55,6 +55,7 @@ export function page(
   const menu = [
     [paths.home, text.meetings],
     [paths.decisions, text.decisions],
+    ...(site.organizations.length > 0 ? [[paths.organizations, text.organizations]] : []),
     ...(site.hasPeople ? [[paths.people, text.people]] : []),
     [paths.search, text.search],
     [paths.downloads, text.downloads],
@@ -125,6 +126,14 @@ export const langOf = ({ language }: Pick<Meeting, 'language'>): Html =>
 export function bodyLabel({ text }: Site, meeting: Meeting, body?: Body): Part {
   const name = body ? body.name : bodyNamesOf(meeting);
   return name === null ? text.otherMeetings : html`<span ${langOf(meeting)}>${name}</span>`;
+}
+
+/** A link, if the site has a page for it. */
+export function organizationLabel({ organizations }: Site, root: string, name: string | null): Part {
+  const key = name && organizationKey(name);
+  return key && organizations.some((each) => each.key === key)
+    ? html`<a href="${root}${paths.organization(key)}">${name}</a>`
+    : name;
 }
 
 /** Says so if a document is not the final minutes. */

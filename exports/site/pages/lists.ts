@@ -13,6 +13,7 @@ import {
   langOf,
   listPages,
   organizationFeed,
+  organizationLabel,
   page,
   rootOf,
   sourceLabel,
@@ -34,20 +35,16 @@ export async function addListPages(
 ): Promise<void> {
   const { folder, text } = site;
   const keyFor = (path: string, meetings: readonly Meeting[]): string =>
-    keyOf(
-      path,
-      site.key,
-      site.organizations.map(({ name }) => name),
-      ...meetings.map(({ pageDigest, bodies }) => [pageDigest, bodies]),
-    );
+    keyOf(path, site.key, ...meetings.map(({ pageDigest, bodies }) => [pageDigest, bodies]));
   const yearTitle = (year: string): string => (year === undated ? text.undated : text.meetingsIn(year));
   const held = site.archive.meetings.filter(isMain);
   const others = site.archive.meetings.filter((each) => !isOfMeeting(each));
   folder.add('home', [homePage(site, held, searches)]);
-  folder.add(
-    'organizations',
-    site.organizations.map((each) => organizationPage(site, each)),
-  );
+  if (site.organizations.length > 0)
+    folder.add('organizations', [
+      page(site, { path: paths.organizations, title: text.organizations }, organizationList(site)),
+      ...site.organizations.map((each) => organizationPage(site, each)),
+    ]);
   if (others.length > 0)
     await folder.update(keyOf(keyFor(paths.documents, others), others.map(papers.titleOf)), () =>
       listPages(site, { path: paths.documents, title: text.otherDocuments }, others, (some) =>
@@ -117,7 +114,7 @@ function extentOf({ text }: Site, meetings: readonly Meeting[]): string[] {
 function bodyEntry(site: Site, root: string, body: Body): Html {
   const meetings = site.bodies.get(body) ?? [];
   const label = meetings.slice(0, 1).map((latest) => bodyLabel(site, latest, body));
-  return html`<li><a href="${root}${paths.body(body.key)}">${label}</a> <small>${joined([site.organizationOf(body), ...extentOf(site, meetings)])}</small></li>\n`;
+  return html`<li><a href="${root}${paths.body(body.key)}">${label}</a> <small>${joined([organizationLabel(site, root, site.organizationOf(body)), ...extentOf(site, meetings)])}</small></li>\n`;
 }
 
 /** For a page at the root. `first` stands before the bodies. */
@@ -156,7 +153,7 @@ const parentsOf = ({ organizations }: Site, body: Body): (readonly [string, Part
 function documentList(site: Site, documents: readonly Meeting[], papers: Papers): Html {
   const entries = documents.map((document) => {
     const title = papers.titleOf(document);
-    return html`<li><a href="${paths.meeting(document.id)}" ${title !== null && langOf(document)}>${title ?? site.text.kinds[document.kind]}</a> <small>${joined([...(document.kind === 'agenda' ? [site.text.kinds.agenda, document.body.name] : []), site.organizationOf(document.body), site.date(document.date)])}</small></li>\n`;
+    return html`<li><a href="${paths.meeting(document.id)}" ${title !== null && langOf(document)}>${title ?? site.text.kinds[document.kind]}</a> <small>${joined([...(document.kind === 'agenda' ? [site.text.kinds.agenda, document.body.name] : []), organizationLabel(site, '', site.organizationOf(document.body)), site.date(document.date)])}</small></li>\n`;
   });
   return html`<ul class="rows">${entries}</ul>`;
 }
@@ -175,7 +172,7 @@ function bodyPage(
   const { text } = site;
   const { key, name, organization } = body;
   const lang = name !== null && langOf(latest);
-  const heading = html`${organization !== null && html`<p class="kicker" ${lang}>${organization}</p>`}<h1 ${lang}>${name ?? text.otherMeetings}</h1>`;
+  const heading = html`${organization !== null && html`<p class="kicker" ${lang}>${organizationLabel(site, '../../', organization)}</p>`}<h1 ${lang}>${name ?? text.otherMeetings}</h1>`;
   const years = [...new Set(meetings.map(({ year }) => year))];
   const more = [
     hasMatters && html`<li><a href="matters.html">${text.mattersOfBody}</a></li>`,
@@ -200,7 +197,7 @@ ${yearLinks(site, years, (year) => `${year}.html`, more)}
 function meetingList(site: Site, root: string, meetings: readonly Meeting[], more?: (meeting: Meeting) => Part): Html {
   const entries = meetings.map(
     (meeting) =>
-      html`<li><a href="${root}${paths.meeting(meeting.id)}">${bodyLabel(site, meeting)}</a> <small>${joined([site.organizationOf(meeting.body), site.date(meeting.date)])}${kindLabel(site, meeting)}</small>${more?.(meeting)}</li>\n`,
+      html`<li><a href="${root}${paths.meeting(meeting.id)}">${bodyLabel(site, meeting)}</a> <small>${joined([organizationLabel(site, root, site.organizationOf(meeting.body)), site.date(meeting.date)])}${kindLabel(site, meeting)}</small>${more?.(meeting)}</li>\n`,
   );
   return html`<ul class="rows">${entries}</ul>`;
 }

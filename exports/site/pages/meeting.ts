@@ -13,7 +13,7 @@ import { shortTitle, withoutGuesses } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { type Html, html, joined, type Part } from './html.ts';
 import { attachmentList, itemSection } from './item.ts';
-import { bodyLabel, langOf, page } from './layout.ts';
+import { bodyLabel, langOf, organizationLabel, page } from './layout.ts';
 import { matterPath } from './matter.ts';
 import { type MeetingLink, meetingLinks, type PaperLink, type Papers, paperList } from './papers.ts';
 import { paragraphs } from './paragraphs.ts';
@@ -162,8 +162,14 @@ function meetingPage(site: Site, main: Shown, parts: readonly Shown[]): SiteFile
   const files = parts
     .filter((part) => !part.links.isExtract)
     .map(
-      ({ meeting: { id: own }, links: { pdfPages } }) =>
-        html`<p class="actions">${pdfPages && html`<a class="button" href="../${paths.meeting(own, 'pdf')}">${text.openPdf}</a> `}<a href="../${paths.meeting(own, 'json')}" download>${text.json}</a></p>`,
+      ({
+        meeting: { id: own },
+        links: { pdfPages },
+        content: {
+          record: { supplied },
+        },
+      }) =>
+        html`<p class="actions">${pdfPages && html`<a class="button" href="../${paths.meeting(own, 'pdf')}">${text.openPdf}</a> `}<a href="../${paths.meeting(own, 'json')}" download>${text.json}</a>${sourceLink(site, supplied?.sourceUrl)}</p>`,
     );
   const organization = body.organization ?? record.meeting.organization;
   const printedName = isOfMeeting(meeting) ? (bodyNamesOf(meeting) ?? record.meeting.title) : links.title;
@@ -175,7 +181,7 @@ function meetingPage(site: Site, main: Shown, parts: readonly Shown[]): SiteFile
   // A report may begin with its author or a summary. The heading of an agenda has only the facts of its meeting.
   const opening = meeting.kind === 'other' ? content.header.flatMap((passage) => passage.split('\n')) : [];
   const heading = html`<header class="title">
-<p class="kicker">${joined([text.kinds[meeting.kind], text.approvals[meeting.approval], organization && html`<span ${lang}>${organization}</span>`])}</p>
+<p class="kicker">${joined([text.kinds[meeting.kind], text.approvals[meeting.approval], organization && html`<span ${lang}>${organizationLabel(site, '../', organization)}</span>`])}</p>
 <h1><span ${printedName !== null && lang}>${name}</span>${date && html` <span class="date">${date}</span>`}</h1>
 ${meetingLinks(site, links.meetings)}${meeting.kind !== 'other' && headerFacts(site, meeting, record)}
 ${files}
@@ -197,6 +203,9 @@ ${attachments.length > 0 && html`<section class="item"><h2>${text.attachments}</
 </div></div>`,
   );
 }
+
+const sourceLink = ({ text }: Site, address: string | undefined): Part =>
+  address && html` <a href="${address}" rel="nofollow noreferrer">${text.source(new URL(address).hostname)}</a>`;
 
 function headerFacts(site: Site, meeting: Meeting, record: MinutesRecord): Part {
   const { text, locale } = site;

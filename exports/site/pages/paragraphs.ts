@@ -35,5 +35,13 @@ function table(rows: readonly (readonly string[])[]): Html {
     cells.length === width
       ? html`${cells.map((cell) => html`<td${figure.test(cell) && html` class="figure"`}>${cell}</td> `)}`
       : html`<td colspan="${width}"><div class="cells">${cells.map((cell) => html`<span${figure.test(cell) && html` class="figure"`}>${cell}</span> `)}</div></td>`;
-  return html`<table class="printed">${rows.map((cells) => html`<tr>${row(cells)}</tr>\n`)}</table>\n`;
+  const [first = [], ...others] = rows;
+  const isFigures = (column: number): boolean =>
+    others.some((cells) => cells.length === width && figure.test(cells[column] ?? ''));
+  // Words above a column of figures are a header.
+  const hasHeader = first.length === width && !/\d/.test(first.join()) && first.some((_, column) => isFigures(column));
+  const header = first.map(
+    (cell, column) => html`<th scope="col"${isFigures(column) && html` class="figure"`}>${cell}</th> `,
+  );
+  return html`<table class="printed">${rows.map((cells, at) => html`<tr>${hasHeader && at === 0 ? header : row(cells)}</tr>\n`)}</table>\n`;
 }

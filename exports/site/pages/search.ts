@@ -25,7 +25,7 @@ export function searchPage(site: Site): SiteFile {
     lacksMinor: text.lacksMinor,
   };
   const content = html`<form id="search" role="search" data-text="${JSON.stringify(forScript)}" data-rules="${JSON.stringify(searchRules)}" hidden>
-<div class="query"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></div>
+${queryField(site)}
 ${filterFields(site)}</form>
 <p id="status" role="status"></p>
 <ol id="results" class="rows results"></ol>
@@ -36,8 +36,10 @@ ${filterFields(site)}</form>
   return page(site, { path: paths.search, title: text.search, head }, content);
 }
 
-/** `outcomes` are further options, by their value. */
-export function filterFields(site: Site, outcomes: Readonly<Record<string, string>> = {}): Html {
+export const queryField = ({ text }: Site): Html =>
+  html`<div class="query"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></div>`;
+
+export function filterFields(site: Site): Html {
   const { text } = site;
   const filter = (name: 'organization' | 'body' | 'year' | 'outcome', options: readonly (readonly string[])[]): Html =>
     html`<div><label for="${name}">${text[name]}</label><select id="${name}" name="${name}"><option value="">${text.all}</option>
@@ -56,9 +58,6 @@ ${options.map(([value, label]) => html`<option value="${value}">${label}</option
       'year',
       [...site.years.keys()].map((year) => [year, site.year(year)]),
     ),
-    filter(
-      'outcome',
-      Object.entries({ ...text.outcomes, ...outcomes }).filter(([, label]) => label !== ''),
-    ),
+    filter('outcome', Object.entries({ ...text.outcomes, unknown: text.unknownOutcome })),
   ]}</div>`;
 }

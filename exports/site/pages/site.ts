@@ -113,6 +113,10 @@ export function siteOf(
     ),
     ({ meeting }) => meeting,
   );
+  const listed = organizationsOf(
+    bodies.map(([body]) => body),
+    meetings.filter(isMain),
+  );
   const shared = { title, locale, hasLogo: options.logo !== undefined, hasPeople: options.people === true, ownerLinks };
   return {
     ...shared,
@@ -120,12 +124,14 @@ export function siteOf(
     archive,
     folder,
     text,
-    key: keyOf(siteVersion, shared, hasSeveral),
-    bodies: new Map(bodies.map(([body, own]) => [body, own.map(({ meeting }) => meeting)])),
-    organizations: organizationsOf(
-      bodies.map(([body]) => body),
-      meetings.filter(isMain),
+    key: keyOf(
+      siteVersion,
+      shared,
+      hasSeveral,
+      listed.map(({ name }) => name),
     ),
+    bodies: new Map(bodies.map(([body, own]) => [body, own.map(({ meeting }) => meeting)])),
+    organizations: listed,
     years: Map.groupBy(meetings, ({ year }) => year),
     organizationOf,
     bodyName: (body) => [body.name ?? text.otherMeetings, organizationOf(body)].filter(Boolean).join(', '),

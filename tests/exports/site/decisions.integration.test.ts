@@ -1,14 +1,16 @@
-// Filters the page of decisions in Chromium, opened from a folder.
+// Filters and searches the page of decisions in Chromium, and finds the way around a site of several organizations.
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { paths } from '#exports/site/paths.ts';
-import { axeFindings, launchBrowser } from '#tests/apps/review/browser.ts';
+import { axeFindings, launchBrowser, openTab } from '#tests/apps/review/browser.ts';
 import { decision } from '#tests/catalogue/invented.ts';
+import { elm, region } from '#tests/catalogue/region.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
-import { decided, meeting, publish, storeWith } from './publishing.ts';
+import { decided, meeting, publish, put, storeWith } from './publishing.ts';
+import { hostSite } from './web-host.ts';
 
 const out = emptyFolder();
 const url = pathToFileURL(path.join(out, paths.decisions)).href;
@@ -116,4 +118,57 @@ it('shows the latest decisions without JavaScript', async () => {
   await page.goto(url);
   expect(await page.locator('#results li').count()).toBe(50);
   expect(await page.getByText('The filters need JavaScript').isVisible()).toBe(true);
+});
+
+it.each([
+  ['Adopted', 'settled', 'Town Board 2023 <i>2'],
+  ['Outcome unclear', 'board', 'Town Board 2023 <i>3'],
+])('searches with its filters: %s', async (label, word, title) => {
+  await using host = await hostSite(out);
+  const page = await browser.newPage();
+  page.setDefaultTimeout(10_000);
+  await page.goto(`${host.url}${paths.decisions}?year=2023`);
+  await page.getByLabel('Search the minutes').fill(word);
+  await page.getByLabel('Minutes from').selectOption({ label: 'Town Board' });
+  await page.getByLabel('Outcome').selectOption({ label });
+  const status = label === 'Adopted' ? '18 results' : '1 result';
+  await page.getByRole('status').getByText(status).waitFor();
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.waitForURL(new RegExp(`search.html\\?q=${word}&body=.+&year=2023&outcome=`));
+  await page.getByRole('status').getByText(status).waitFor();
+  expect(await page.locator('#results a').allTextContents()).toContain(title);
+});
+
+it('has the organizations in the menu of a phone, links their names, and forwards an #item', async () => {
+  const [store, joint] = [await storeWith(...region), emptyFolder()];
+  await publish(store, joint, { locale: 'en' });
+  const draft = meeting('draft', {
+    items: [decided(1, 'Havn'), decided(2, 'Skole')],
+    more: { approvalStatus: 'draft' },
+  });
+  const signed = meeting('signed', { items: draft.items, more: { approvalStatus: 'approved' } });
+  for (const record of [draft, signed]) put(store, record);
+  for (const record of region.slice(5, 7))
+    put(store, { ...record, meeting: { ...record.meeting, organization: 'Lindeby Kommune' } });
+  await publish(store, joint, { locale: 'en' });
+  await using host = await hostSite(joint);
+  await using tab = await openTab(browser, host.url, { viewport: { width: 375, height: 700 } });
+  const { page } = tab;
+  page.setDefaultTimeout(10_000);
+  await page.getByRole('navigation', { name: 'Main menu' }).getByRole('link', { name: 'Organisations' }).click();
+  await page.getByRole('heading', { name: 'Organisations' }).waitFor();
+  expect([await axeFindings(page), await page.evaluate('document.documentElement.scrollWidth')]).toEqual([[], 375]);
+  for (const file of [paths.organizations, paths.home, paths.decisions, paths.meeting(region[0]?.id ?? '')]) {
+    await page.goto(host.url + file);
+    expect(await axeFindings(page)).toEqual([]);
+    await page.getByRole('main').getByRole('link', { name: elm, exact: true }).first().click();
+    await page.waitForURL(host.url + paths.organization('elmby-kommune'));
+  }
+
+  await page.goto(`${host.url}${paths.meeting(draft.id)}#item-2`);
+  await page.getByRole('link', { name: 'Go to the current version' }).click();
+  await page.waitForURL(`${host.url}${paths.meeting(signed.id)}#item-2`);
+  expect(await page.locator(':target h2').textContent()).toBe('2 Skole');
+  await page.goto(`${host.url}${paths.organization('egeskov-kommune')}#content`, { waitUntil: 'commit' });
+  await page.waitForURL(`${host.url}${paths.organization('lindeby-kommune')}#content`);
 });

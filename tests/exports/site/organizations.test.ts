@@ -70,5 +70,5 @@ it("has on one organization's site all its papers, and only its own searches", a
   expect(await siteOf(elm)).toEqual([4, true, ['Egen havn', 'Fælles sol']]);
   expect(await siteOf(northElm)).toEqual([2, false, ['Naboens sol', 'Fælles sol', 'Naboens gynger']]);
   expect(await siteOf()).toEqual([8, true, Object.keys(searches)]);
-  expect(read(out, paths.documents)).toContain(`<small>${elm}`);
+  expect(read(out, paths.documents)).toContain(`<small><a href="${paths.organization(key)}">${elm}`);
 });

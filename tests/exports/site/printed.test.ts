@@ -1,9 +1,13 @@
 // How a meeting's page sets tables, and links to sub-items.
+import fs from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 import { paragraphs } from '#exports/site/pages/paragraphs.ts';
 import { paths } from '#exports/site/paths.ts';
+import { decision, section } from '#tests/catalogue/invented.ts';
+import { clerkIn } from '#tests/operations/updates/clerk.ts';
+import { docx, paragraph, run, table } from '#tests/pipeline/formats/documents.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
-import { brokenLinks, decided, meeting, publish, read, storeWith } from './publishing.ts';
+import { brokenLinks, decided, filesOf, meeting, publish, read, storeWith } from './publishing.ts';
 
 afterAll(removeFolders);
 
@@ -24,4 +28,60 @@ it('links to a sub-item by both numbers, and by its own alone', async () => {
   expect(page).toContain('id="item-7-a"><span id="item-a">');
   expect(read(out, paths.home)).toContain('#item-7-a"');
   expect(brokenLinks(out)).toEqual([]);
+});
+
+it.each(['', '<w:b/>'])(
+  'keeps the header and the rows of a Word table whose header has the style "%s"',
+  async (style) => {
+    const bold = (text: string, own = '<w:b/>') => paragraph(run(text, own));
+    const rows = [
+      ['Hedge and Co', 'Grass cutting', '£420.00'],
+      ['Clerk', 'Salary for March', '£612.40'],
+    ];
+    const header = ['Payee', 'Purpose', 'Amount'];
+    const blocks = [
+      bold('Hollowbrook Parish Council'),
+      paragraph('Minutes of the meeting held on 4 March 2024'),
+      ...[bold('1. Apologies'), paragraph('There were none.'), bold('2. Payments')],
+      table([header.map((cell) => bold(cell, style)), ...rows.map((cells) => cells.map((cell) => paragraph(cell)))]),
+      paragraph('RESOLVED: that the payments be made.'),
+    ];
+    const { at, must } = clerkIn();
+    fs.writeFileSync(at('march.docx'), docx(blocks.join('')));
+    await must('import', 'march.docx', '--already-public');
+    await must('publish', '--out', 'site', '--no-pdf');
+    const page = read(at('site'), filesOf(at('site'), 'meetings/*.html')[0] ?? '');
+    const cells = (tag: string) =>
+      Array.from(page.matchAll(new RegExp(`<${tag}\\b[^>]*>([^<]*)`, 'g')), ([, text]) => text);
+    expect([cells('table').length, cells('th'), cells('td')]).toEqual([1, header, rows.flat()]);
+  },
+);
+
+it('ends a decision that is cut in an ellipsis', async () => {
+  const cut = (number: number, text: string, rest: string) =>
+    decided(number, 'Hall', { sections: [section(text + rest)], decisions: [decision(number, text)] });
+  const items = [
+    cut(1, 'Agreed to pay Elm', ' and Sons.'),
+    cut(2, 'Agreed as follows:', '\nTo paint.'),
+    cut(3, 'Agreed to wait', '\nThe clerk left.'),
+  ];
+  const out = emptyFolder();
+  await publish(await storeWith(meeting('hall', { language: 'en', items })), out);
+  expect(read(out, paths.decisions).match(/Agreed [^<]*/g)).toEqual([
+    'Agreed to pay Elm …',
+    'Agreed as follows: …',
+    'Agreed to wait',
+  ]);
+});
+
+it('says what a bare decision is about', async () => {
+  const paragraph = `${'The clerk had written to the owners once more. '.repeat(4)}She proposed a new gate.`;
+  const bare = (number: number, title: string, more = {}) =>
+    decided(number, title, { decisions: [decision(number, 'This was agreed.')], ...more });
+  const label = bare(3, 'Discussion', { number: null, level: 2, parent: 'i2' });
+  const items = [bare(1, paragraph), decided(2, 'Pond', { decisions: [] }), label];
+  const out = emptyFolder();
+  await publish(await storeWith(meeting('gate', { language: 'en', items })), out);
+  expect(read(out, paths.decisions)).toContain(`This was agreed. — ${paragraph}`);
+  expect(read(out, paths.decisions)).toMatch(/>Pond<\/a><p>.{0,99}This was agreed\./);
 });
