@@ -15,7 +15,7 @@ export interface Filing {
   readonly kind: DocumentKind;
   /** A digest of the names and the title that it prints. */
   readonly heading: string;
-  /** Its date, unless that was inferred, perhaps from withheld documents. */
+  /** Only if it prints its day with two years, and its file's name has chosen the other one. */
   readonly date?: string | null;
   readonly scope: string | null;
   /** Of a paper: the scope that it belongs to by its meeting or its folder. */

@@ -92,6 +92,11 @@ describe('the date of a meeting', () => {
     });
   });
 
+  it('is the printed year that the name has, also without a series', async () => {
+    const record = minutes('board-2019-05-07', '2018-05-07', { title: 'Minutes of 7 May 2018, 7 May 2019' });
+    expect(await dated(record, [])).toMatchObject({ date: '2019-05-07', source: 'file name', inferred: 0 });
+  });
+
   it('has its misprinted year corrected by the name and the weekday', async () => {
     const record = minutes('board-2020-01-07', '2019-01-07', { title: 'Tuesday 7 January 2019' });
     expect(await dated(record)).toMatchObject({ date: '2020-01-07', source: 'file name', inferred: 1 });

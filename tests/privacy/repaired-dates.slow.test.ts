@@ -74,3 +74,11 @@ it('takes nothing from documents that are not approved, and follows when they ar
   await must('publish', '--out', 'site', '--no-pdf');
   expect(fs.readFileSync(at('site', paths.meeting(id)), 'utf8')).toMatch(repaired);
 });
+
+it('lets no unapproved document choose between two printed days', async () => {
+  const wording = { ...meetings.january, day: '21 January 2025 (reference: 14 January 2025)' };
+  const { id, must, at, dates } = await office('--needs-approval', wording);
+  await must('publish', '--out', 'site', '--no-pdf');
+  expect(await dates()).toEqual(['2025-01-14']);
+  expect(fs.readFileSync(at('site', paths.meeting(id)), 'utf8')).toMatch(/<h1>.*21 January 2025.*<\/h1>/);
+});

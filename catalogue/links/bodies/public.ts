@@ -32,7 +32,7 @@ export function readFilings(db: DatabaseSync): Map<string, Filing> {
   const rows = rowsOf<Heading & Omit<Filing, 'heading' | 'bodies'> & { id: string }>(
     db,
     `SELECT id, organization, body, m.title, scope, body_reason AS reason, answer, default_currency AS currency, kind,
-        iif(date_inferred, NULL, date) AS date
+        iif(NOT date_inferred AND m.date <> document_date AND substr(m.date, 5) = substr(document_date, 5), m.date, NULL) AS date
       FROM meetings m JOIN documents USING (id) JOIN link_signatures ON meeting = id`,
   );
   const owners = paperOwners(db);

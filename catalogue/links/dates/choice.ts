@@ -1,6 +1,6 @@
 // Chooses the date of a meeting whose record has none, or one that its file's name or its series contradicts.
 import { daysBetween, isoDate, lastPlainYear, nearestWithDay } from '#extractors/text/dates.ts';
-import { type Doubt, fitsWeekday, isDayOf, isOtherYear, type PrintedDay, printsOtherYear } from './evidence.ts';
+import { type Doubt, fitsWeekday, isDayOf, isOtherYear, otherYears, type PrintedDay } from './evidence.ts';
 import { covers, type NamedDate } from './file-names.ts';
 import type { Member, Series } from './series.ts';
 
@@ -16,6 +16,7 @@ interface Case extends Doubt {
   readonly series: Series;
   /** The readings of the name that the series vouches for. */
   readonly trusted: readonly NamedDate[];
+  readonly filed: string | null | undefined;
 }
 
 /** Days within which the neighbours in a series lie, and within which a PDF is made after its meeting. */
@@ -23,16 +24,15 @@ const nearDays = 150;
 /** Independent signs that it takes to overrule a printed year. */
 const yearWitnesses = 2;
 
-/** Null if the record's date, or its lack of one, stands. For public output, `filed` is the printed date that the full catalogue has chosen. */
+/** Null if the record's date, or its lack of one, stands. Public output may lack the file's name, and gives the `Filing`'s date as `filed`. */
 export function chooseDate(doubt: Doubt, own: Member, series: Series, filed?: string | null): ChosenDate | null {
-  if (filed) return filed === doubt.date ? null : { date: filed, source: 'file name', isInferred: false };
-  const given: Case = { ...doubt, own, series, trusted: series.trusted(doubt.named) };
+  const given: Case = { ...doubt, own, series, filed, trusted: series.trusted(doubt.named) };
   const rules =
     doubt.date === null
       ? [printedAndNamed, laterShortYear, yearFromName, yearFromSeries, onlyNamed, onlyMentioned]
       : doubt.isYearInferred
-        ? [printedAndNamed, yearFromName]
-        : [printedAndNamed, misprintedYear, leftFromPreviousMinutes];
+        ? [namedYear, printedAndNamed, yearFromName]
+        : [namedYear, printedAndNamed, misprintedYear, leftFromPreviousMinutes];
   for (const rule of rules) {
     const [first, ...others] = rule(given).filter(({ date }) => isInPeriod(date, doubt.period));
     if (first && others.every(({ date }) => date === first.date)) return first.date === doubt.date ? null : first;
@@ -49,7 +49,7 @@ export function warningOf(doubt: Doubt, own: Member, series: Series): string | n
   if (!isNamed(date) && (series.trusted(named).length > 0 || inMargins.some(isNamed)))
     return "the file's name gives another date";
   if (inMargins.some((iso) => isOtherYear(iso, date))) return 'the page header gives another year';
-  if (printsOtherYear(printed, date, own)) return 'it also prints that day with another year';
+  if (otherYears(printed, date, own).length > 0) return 'it also prints that day with another year';
   if (printed.some((each) => isDayOf(each, date) && !fitsWeekday(each, date)))
     return 'the printed weekday does not fit';
   return own.previous !== null && own.previous > date ? 'it calls a later meeting the previous one' : null;
@@ -70,6 +70,16 @@ const inferred = (source: ChosenDate['source'], dates: readonly string[]): Chose
 
 const namedDays = (names: readonly NamedDate[]): string[] =>
   names.flatMap(({ year, month, day }) => (month && day ? inYear({ month, day }, year) : []));
+
+/** `2025-01-14.pdf` prints that day with two years. No series is asked, so that withheld documents have no say in public output. */
+function namedYear({ date, printed, named, own, filed }: Case): ChosenDate[] {
+  const isNamed = (iso: string): boolean => named.some((name) => name.month !== undefined && covers(name, iso));
+  if (date === null || isNamed(date)) return [];
+  const possible = printed.filter((each) => inYear(each, each.year).some((iso) => fitsWeekday(each, iso)));
+  return otherYears(possible, date, own)
+    .filter((iso) => iso === filed || isNamed(iso))
+    .map((iso) => ({ date: iso, source: 'file name', isInferred: false }));
+}
 
 /** `board-2023-06-26.pdf` prints both 26 and 29 June 2023. */
 function printedAndNamed({ date, printed, trusted, own }: Case): ChosenDate[] {

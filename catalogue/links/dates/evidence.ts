@@ -9,7 +9,6 @@ import { fold } from '#extractors/text/folding.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { isConfirmed } from '#schemas/confirmation.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
-import { maskedName } from '#schemas/redacted-text.ts';
 import { calendarFor, weekdaysFor } from './calendars.ts';
 import { covers, type NamedDate, readFileName } from './file-names.ts';
 import type { Member } from './series.ts';
@@ -86,8 +85,7 @@ export function dateEvidenceOf(record: MinutesRecord, context: Context): DateEvi
   const { pattern, readings } = readFileName(file.path ?? file.name, language);
   const agreed = readings.filter((reading) => meeting.date !== null && covers(reading, meeting.date));
   const agreedOrders = meeting.date === null || readings.length === 0 ? null : agreed.map(({ order }) => order).join();
-  const mayHaveOtherName = agreedOrders === '' || file.name.startsWith(maskedName);
-  const doubt = context.isDateMasked ? null : doubtOf(record, context, readings, mayHaveOtherName);
+  const doubt = context.isDateMasked ? null : doubtOf(record, context, readings, agreedOrders === '');
   return { series: `${language} ${pattern}`, agreedOrders, doubt };
 }
 
@@ -115,7 +113,7 @@ function doubtOf(
   record: MinutesRecord,
   { passages, text, isReviewed }: Context,
   named: readonly NamedDate[],
-  mayHaveOtherName: boolean,
+  hasOtherName: boolean,
 ): Doubt | null {
   const { meeting, language, supplied, file } = record;
   const { date, previousMeeting, yearInferred = false } = meeting;
@@ -130,10 +128,10 @@ function doubtOf(
   );
   const inMargins = date === null || running.includes(date) ? [] : [...new Set(running)];
   const isContradicted =
-    mayHaveOtherName ||
+    hasOtherName ||
     hasOtherWeekday ||
     isTooEarly ||
-    printsOtherYear(all, date, { previous: previousMeeting, next: meeting.nextMeeting }) ||
+    otherYears(all, date, { previous: previousMeeting, next: meeting.nextMeeting }).length > 0 ||
     inMargins.some((iso) => isOtherYear(iso, date));
   if (date !== null && !yearInferred && !isContradicted) return null;
   // A reviewer may have deleted a printed date.
@@ -185,17 +183,17 @@ export function fitsWeekday({ weekday }: PrintedDay, iso: string): boolean {
   return weekday === null || weekday === weekdayOf(iso);
 }
 
-/** An annual meeting may have the day of the one before or after it. */
-export function printsOtherYear(
+/** The printed dates that differ only in their year. An annual meeting may have the day of the one before or after it. */
+export function otherYears(
   printed: readonly PrintedDay[],
   date: string | null,
   { previous, next }: Pick<Member, 'previous' | 'next'>,
-): boolean {
+): string[] {
   return printed
     .flatMap(
       ({ year, month, day, twoDigitYear }) => (year !== null && !twoDigitYear && isoDate(year, month, day)) || [],
     )
-    .some((iso) => isOtherYear(iso, date) && iso !== previous && iso !== next);
+    .filter((iso) => isOtherYear(iso, date) && iso !== previous && iso !== next);
 }
 
 /** The same day of another year. */

@@ -1,4 +1,4 @@
-// Gives a site the dates of the catalogue. It infers one only from the public views of the documents that may be published.
+// Repairs the dates of a site as the catalogue does, but only from the documents that may be published.
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { chooseDate } from '#catalogue/links/dates/choice.ts';
