@@ -84,17 +84,28 @@ const withDigits = (text: string): string =>
 
 /** "three" → "3" in a text of that language. Below `least`, the words are left, since they are also articles and denials. */
 export const inDigits = (text: string, { numbers }: Lexicon, least = 0): string =>
-  spelledNumbers(fold(text), numbers).reduceRight(
-    (rest, { start, end, value }) => (value < least ? rest : rest.slice(0, start) + value + rest.slice(end)),
-    text,
-  );
+  spelledNumbers(fold(text), numbers).reduceRight((rest, { start, end, value }) => {
+    // "5 mil euros", "5 pour cent"
+    const isUnit = value >= 100 && /(?:\d|\bpou?r)\s$/.test(text.slice(Math.max(0, start - reach), start));
+    return value < least || isUnit ? rest : rest.slice(0, start) + value + rest.slice(end);
+  }, text);
+
+/** A short word that makes no day of the number before it: "3-2 on March 4", and "2 out of 5", with a Portuguese month. */
+const wordAfterCount = /(?<=\d\s)(?!(?:of|de|ma[ij]|mei)\b)\p{Ll}{2,3}(?![\p{L}.]|\s\d{4})/gu;
+
+/** "£30 March rent", "in March 1,200 came", "set out 3 options". */
+const isNoDate = (text: string, start: number, end: number): boolean =>
+  /(?:\d[.,]|\p{Sc}\s?)\d$/u.test(text.slice(Math.max(0, start - 2), start + 1)) ||
+  /^\d(?:[.,]\d|\s?%)/.test(text.slice(end - 1, end + 2)) ||
+  /^\p{Ll}{3,9}\.?\s{1,2}\d/u.test(text.slice(start, end));
 
 /** The dates in any language, and then the numbers, which include their years. */
 function printedIn(written: string): Printed[] {
   let text = withDigits(written);
-  const folded = fold(text);
+  const folded = fold(text.replaceAll(wordAfterCount, (word) => ';'.repeat(word.length)));
   const dates = lexicons
     .flatMap(({ calendar }) => findDates(folded, calendar))
+    .filter(({ start, end }) => !isNoDate(text, start, end))
     .sort((one, other) => other.end - one.end);
   const days = Array.from(Map.groupBy(dates, ({ start }) => start).values()).flatMap((same) =>
     same.slice(0, 1).map(({ start, end, day, year }): Printed => {

@@ -19,6 +19,14 @@ it.each([
   ['on 4 March', 'on the 4th', true],
   ['on 3 April 2019', '2019-03-04', false],
   ['3 for and 4 against', '4 March 2019, 2019-03-04', false],
+  ['3-2 on March 4, 2019', '3 to 2, 2019-03-04', true],
+  ['£1,200.25 in March', 'claims of £1,200.25', true],
+  ['£30', 'a fee of £30 in May', true],
+  ['£30', 'the £30 March rent', true],
+  ['In March 1,200 came', '1,200 visitors', true],
+  ['2 of 5', '2 out of 5', true],
+  ['3 options', 'it set out 3 options', true],
+  ['den 4. maj, le 4 mai, 4 de mayo de 2019', '2019-05-04', true],
   ['$300', 'rows of $200 $300', true],
   ['2 million pounds', 'two million pounds', true],
   ['Two million pounds', '£2,000,000', true],
@@ -75,4 +83,5 @@ it('reads number words in the language of each text', () => {
   expect(isKept('It passed with 5 for and 2 against.', 'Fem stemte for, og to stemte imod.', 'da')).toBe(true);
   expect(isKept('Der var fem for og to imod, og det blev godkendt.', 'It was carried by 5 to 1.')).toBe(false);
   expect(isKept('There were 2 grants.', 'It went to the fire brigade.')).toBe(false);
+  expect(isKept('La taxe de la commune a été augmentée de 5 pour cent dans le budget.', 'It rose by 5%.')).toBe(true);
 });
