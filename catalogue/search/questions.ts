@@ -20,7 +20,7 @@ export function isQuestion(query: string): boolean {
 }
 
 /** Of the weight that the best hit has. */
-const goodShare = 2 / 3;
+const goodShare = 3 / 4;
 
 /** The partial matches that may answer a question: those with several of its words, which weigh nearly as much as the best. */
 export function nearAnswers(
