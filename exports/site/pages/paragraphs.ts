@@ -8,7 +8,7 @@ const point = /^([•◦▪●·–-]|\(?(?:\d{1,2}|[a-z])[.)])\s(.+)$/su;
 const figure = /^[^\s\d]{0,4} ?\d[\d.,' ]{0,20}[^\s\d]{0,4}$/u;
 
 /** The text has a tab between two cells of a row. One after a bullet only indents. */
-const isRow = (line: string): boolean => (point.exec(line)?.[2] ?? line).trim().includes('\t');
+export const isRow = (line: string): boolean => (point.exec(line)?.[2] ?? line).trim().includes('\t');
 
 /** One paragraph for each line, and one table for rows that follow each other. Bullets hang. */
 export function paragraphs(lines: readonly string[], { language }: Pick<Meeting, 'language'>): Html[] {

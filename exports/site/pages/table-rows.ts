@@ -2,13 +2,17 @@
 //
 //   Payee │ Purpose │ Amount      ← "Purpose" is also the heading of a section
 import type { Section } from '#schemas/record.ts';
+import { isRow } from './paragraphs.ts';
 
 /** Characters. A longer cell is prose, which reads better as a section. */
 const maxCell = 60;
 /** Points by which the boxes of two rows may overlap. */
 const maxOverlap = 5;
+/** Points. A section that begins further above the end of another is in the next column of the page. */
+const maxRowHeight = 80;
 
-const rowsOf = ({ text }: Section): string[][] => text.split('\n').map((line) => line.split('\t'));
+const rowsOf = ({ text }: Section): string[][] =>
+  text.split('\n').map((line) => (isRow(line) ? line.split('\t') : [line]));
 
 function isBeside(before: Section, section: Section): boolean {
   const [left, right] = [before.evidence.at(-1), section.evidence[0]];
@@ -16,7 +20,9 @@ function isBeside(before: Section, section: Section): boolean {
   const cells = [rowsOf(before).at(-1)?.at(-1), rowsOf(section)[0]?.[0]];
   return (
     right.box[1] + maxOverlap < left.box[1] + left.box[3] &&
-    right.box[1] >= left.box[1] - maxOverlap &&
+    right.box[1] >= Math.max(left.box[1] - maxOverlap, left.box[1] + left.box[3] - maxRowHeight) &&
+    // One box for both does not say where either is.
+    String(left.box) !== String(right.box) &&
     cells.every((cell = '') => cell.length <= maxCell)
   );
 }

@@ -2,8 +2,9 @@
 import fs from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 import { paragraphs } from '#exports/site/pages/paragraphs.ts';
+import { withWholeRows } from '#exports/site/pages/table-rows.ts';
 import { paths } from '#exports/site/paths.ts';
-import { decision, section } from '#tests/catalogue/invented.ts';
+import { decision, on, section } from '#tests/catalogue/invented.ts';
 import { clerkIn } from '#tests/operations/updates/clerk.ts';
 import { docx, paragraph, run, table } from '#tests/pipeline/formats/documents.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
@@ -56,6 +57,20 @@ it.each(['', '<w:b/>'])(
     expect([cells('table').length, cells('th'), cells('td')]).toEqual([1, header, rows.flat()]);
   },
 );
+
+it('takes no heading for a cell of the bullet above it', () => {
+  const sections = [section('•\tThe bank has written.'), section('Clerk\tSalary\t£41.00', { heading: 'Payments' })];
+  expect(withWholeRows(sections)).toEqual(sections);
+});
+
+it.each<[number, number]>([
+  [12, 1],
+  [600, 2],
+])('beside a section that is %i points high, sets another as %i in all', (height, count) => {
+  const at = (text: string, left: number, high: number) =>
+    section(text, { evidence: on(1).map((place) => ({ ...place, box: [left, 100, 200, high] })) });
+  expect(withWholeRows([at('Clerk', 70, height), at('Salary', 300, 12)])).toHaveLength(count);
+});
 
 it('ends a decision that is cut in an ellipsis', async () => {
   const cut = (number: number, text: string, rest: string) =>
