@@ -1,4 +1,5 @@
 // A user follows a search in the app, and finds its new hit on the start page. All screens agree on what is new.
+import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -75,8 +76,11 @@ it('gives a meeting one year, one outcome and one count of items everywhere', as
   for (const file of fs.globSync(path.join(office.store, `records/**/${january}/*.json`))) {
     const record = JSON.parse(fs.readFileSync(file, 'utf8'));
     Object.assign(record.items[1].decisions[0], { outcome: 'adopted-amended', doubtful: true });
+    const [before, after] = [hash('sha256', fs.readFileSync(file)), hash('sha256', JSON.stringify(record))];
     fs.rmSync(file);
     fs.writeFileSync(file, JSON.stringify(record));
+    for (const checksum of fs.globSync(path.join(office.store, `history/**/*${before}*`)))
+      fs.renameSync(checksum, checksum.replace(before, after));
   }
   expect(await office.values(`SELECT document_date FROM meetings WHERE id = '${january}'`)).toEqual(['2024-01-14']);
   await office.archive.publish(office.site, { pdf: false });

@@ -149,7 +149,7 @@ it('has the organizations in the menu of a phone, links their names, and forward
   const signed = meeting('signed', { items: draft.items, more: { approvalStatus: 'approved' } });
   for (const record of [draft, signed]) put(store, record);
   for (const record of region.slice(5, 7))
-    put(store, { ...record, meeting: { ...record.meeting, organization: 'Lindeby Kommune' } });
+    put(store, { ...record, meeting: { ...record.meeting, organization: 'Lind Kommune' } });
   await publish(store, joint, { locale: 'en' });
   await using host = await hostSite(joint);
   await using tab = await openTab(browser, host.url, { viewport: { width: 375, height: 700 } });
@@ -170,5 +170,5 @@ it('has the organizations in the menu of a phone, links their names, and forward
   await page.waitForURL(`${host.url}${paths.meeting(signed.id)}#item-2`);
   expect(await page.locator(':target h2').textContent()).toBe('2 Skole');
   await page.goto(`${host.url}${paths.organization('egeskov-kommune')}#content`, { waitUntil: 'commit' });
-  await page.waitForURL(`${host.url}${paths.organization('lindeby-kommune')}#content`);
+  await page.waitForURL(`${host.url}${paths.organization('lind-kommune')}#content`);
 });
