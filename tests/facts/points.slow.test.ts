@@ -78,6 +78,7 @@ testFacts([
     ['Ikke godkendt, idet byrådet har godkendt en anden plan.', 'rejected 123'],
     [`${lost}\nForslaget blev forkastet.\nIndstillingen blev godkendt.`, 'adopted 123'],
     ['Udsat, jf. punkt 2.', 'postponed'],
+    ['SF stillede følgende ændringsforslag: SF foreslår, at punkt 2 udsættes. Forslaget blev vedtaget.', 'postponed 2'],
     ['Ad 1. Godkendt jf. indstillingen\nAd 2. Ikke godkendt\nAd 3. Godkendt', 'adopted 1, rejected 2, adopted 3'],
     ['Sagen blev udsat (se beslutningen under punkt 2).', 'postponed'],
     ['Ikke godkendt, jf. pkt. 3 i vedtægten.', 'rejected 123'],

@@ -189,6 +189,10 @@ testFacts([
       '#3. Valg af formand\nBeslutning\nJens Bruun og Ole Friis blev foreslået. Ole Friis blev valgt med 3 stemmer mod 1.',
       'Ole Friis formand',
     ],
+    [
+      '#3. Valg til bestyrelsen\nBeslutning\nJens Bruun og Ole Friis stillede op. Begge blev valgt. Jens Bruun blev valgt som formand.',
+      'Jens Bruun formand, Ole Friis bestyrelsen',
+    ],
     ['#3. Eventuelt\nIntet.\n\nJens Bruun\nDirigent\n\nMette Skov\nReferent', ''],
   ]),
   ...rows('an office is in its own clause', reader('en', 'items', elected), [

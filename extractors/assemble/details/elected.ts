@@ -131,6 +131,8 @@ function candidatesIn(sentences: readonly Span[], place: Place): Candidate[] {
     const withOffice = found.map((each) => ({ ...each, office: each.office === undefined ? opening : each.office }));
     if (electsOffice(sentence) || (isOpen && isEntry(sentence, found, place))) stated.push(...withOffice);
     else if (isElection && hasCue(nominating, folded, sentence)) nominated.push(...withOffice);
+    // "All were elected."
+    if (electsOffice(sentence) && found.length === 0) listedNominees.length = 0;
     if (electsOffice(sentence)) winners.push(...found);
     else if (isElection && hasCue(nominating, folded, sentence)) listedNominees.push(withOffice);
     if (found.length > 0) continue;

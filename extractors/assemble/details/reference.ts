@@ -39,9 +39,9 @@ export function referenceIn(spans: readonly Span[], place: Scope): Reference | n
     { ...first, end: motion.start },
     { ...first, start: motion.end },
   ];
-  return wordsBesideMovers(first, place) > maxReferringWords || sides.some((side) => statesSubstance(side, place))
-    ? null
-    : 'motion';
+  // With a result of its own, the names in it may be its substance.
+  const length = outcomeIn(segmented, [first]) ? wordsIn(place, first) : wordsBesideMovers(first, place);
+  return length > maxReferringWords || sides.some((side) => statesSubstance(side, place)) ? null : 'motion';
 }
 
 /** In "a motion by ~Mr. Ek~, seconded by ~Mrs. A. Holm~", the names are not counted, since they state no substance. */

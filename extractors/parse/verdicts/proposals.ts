@@ -54,14 +54,17 @@ function askedIn(proposal: Span, isFollowed: boolean, segmented: Segmented): Cla
   const { folded, lexicon } = segmented;
   const words = sliceOf(folded, proposal).matchAll(/\p{L}{1,40} |:\s\P{L}?(?=\p{L})/gu);
   // Its wording follows "that" or a colon.
-  const that = words.find(([word]) => word.startsWith(':') || lexicon.language.general.that.includes(word.trimEnd()));
-  if (!that) return undefined;
-  const asked = clauseAt({ start: proposal.start + that.index + that[0].length, end: proposal.end }, segmented);
-  const [point] = referencesIn(asked, segmented);
-  const isOwn = point
-    ? wordCount(folded, asked.start, point.start) <= 1
-    : !isFollowed && wordCount(folded, asked.start, asked.end) <= maxWords;
-  return isOwn && isVerdict(asked) && ['postponed', 'referred', 'withdrawn'].includes(asked.meaning)
-    ? asked
-    : undefined;
+  const leads = [...words];
+  const colon = leads.find(([word]) => word.startsWith(':'));
+  const that = leads.find(([word]) => lexicon.language.general.that.includes(word.trimEnd()));
+  return [colon, that]
+    .flatMap((lead) => (lead ? proposal.start + lead.index + lead[0].length : []))
+    .map((start) => clauseAt({ start, end: proposal.end }, segmented))
+    .find((asked) => {
+      const [point] = referencesIn(asked, segmented);
+      const isOwn = point
+        ? wordCount(folded, asked.start, point.start) <= 1
+        : !isFollowed && wordCount(folded, asked.start, asked.end) <= maxWords;
+      return isOwn && isVerdict(asked) && ['postponed', 'referred', 'withdrawn'].includes(asked.meaning);
+    });
 }

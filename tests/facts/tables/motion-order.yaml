@@ -521,6 +521,8 @@
       operative: Ek suggested a new gate.
     - en: It was suggested that the hall be painted. This suggestion was put into the form of a motion by Mr. Ek and seconded by Mr. Holm. Motion was carried.
       operative: It was suggested that the hall be painted.
+    - en: Mr. Lund proposed a new survey. On motion of Mr. Ek, seconded by Mrs. Holm, the bid from Acme Paving Company for Elm Street was accepted.
+      operative: "-"
 - topic: A member proposes another sum than is recommended
   metBy: Byrådet
   cases:
