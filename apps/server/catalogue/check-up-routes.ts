@@ -110,8 +110,8 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
           answersOf(author).filter((each) => !isDeepStrictEqual(each, body)),
         );
       await archive.run('undoAnswer', { ...body, author }).catch((error: unknown) => {
-        // A later edit has replaced the answer.
-        if (error instanceof MinutebookError && error.code === 'conflict') forget();
+        // A later edit has replaced or undone the answer.
+        if (error instanceof MinutebookError && ['conflict', 'bad_args'].includes(error.code)) forget();
         throw error;
       });
       forget();

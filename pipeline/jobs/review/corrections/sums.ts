@@ -74,8 +74,8 @@ export function retypedSum(source: LaidOutRecord, edit: SumEdit, value: number, 
     { op: 'set', ...factTarget(source, fact), before: fact.values, values: { amounts } },
     // The printed figure must not be offered, and counted, once more.
     ...(holder ? [] : [verdict(source, chosen, 'other')]),
-    // Without an outcome, only a verdict makes a sum count.
-    ...(isCarried(decision.outcome)
+    // Without an adoption, only a verdict makes a sum count.
+    ...(isCarried(decision.outcome) && decision.outcome !== 'elected'
       ? []
       : [counted(source, { ...chosen, amount: { value, currency }, holder: decision })]),
   ];
