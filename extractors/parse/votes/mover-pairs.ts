@@ -82,7 +82,9 @@ export function pairBeforeMotion({ start, end }: Span, { segmented, context }: S
   return pairs.at(-1);
 }
 
-const slashed = new RegExp(String.raw`(?<![\p{L}/])(${name}) ?/ ?(${name})(?![\p{L}]| ?/)`, 'dgu');
+/** Spares the many ways to match capitalised words where no second name follows. */
+const slashAhead = String.raw`(?=\p{Lu}[^/\n]{1,${longestName}}/ ?\p{Lu})`;
+const slashed = new RegExp(String.raw`(?<![\p{L}/])${slashAhead}(${name}) ?/ ?(${name})(?![\p{L}]| ?/)`, 'dgu');
 
 /**
  * All pairs of names with a slash, wherever they stand in their sentence: "… to cut the hedge: ~Ek/Holm~; carried."

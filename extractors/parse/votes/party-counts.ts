@@ -25,10 +25,13 @@ interface Entry extends Span {
 /** Before the name of a party, in the languages that print a count in this way. */
 const origin = ' d(?:[aeo]s?|el|u) ';
 
+/** What follows an option. Few sentences have it, and it is much faster to find than the options. */
+const afterOption = new RegExp(String.raw` ?: {0,3}\d{1,2} \(?\p{L}|${origin}`, 'u');
+
 const patterns = perLexicon((lexicon: Lexicon) => {
   const [option, counter] = [optionsOf(lexicon).source, countersOf(lexicon).source];
   return {
-    any: new RegExp(String.raw`(?:${option})(?: ?: {0,3}\d{1,2} \(?\p{L}|${origin})`, 'u'),
+    any: new RegExp(`(?:${option})(?:${afterOption.source})`, 'u'),
     label: new RegExp(`(?:${option}) ?: {0,3}$`, 'u'),
     lead: new RegExp(`^(?: (?:${counter})){0,2}?(?: (${option}))?(?=${origin})`, 'u'),
     listed: new RegExp(String.raw`^ \(?\p{L}[^,;:.]{0,50}?(?:,| \+| (?:${andWords(lexicon)})) $`, 'u'),
@@ -37,7 +40,7 @@ const patterns = perLexicon((lexicon: Lexicon) => {
 });
 
 export function partyCountsIn(folded: string, lexicon: Lexicon): Replacement[] | null {
-  if (!patterns(lexicon).any.test(folded)) return null;
+  if (!afterOption.test(folded) || !patterns(lexicon).any.test(folded)) return null;
   const digits = [...folded.matchAll(/(?<=^|[ :])\d{1,2}(?= )/gu)].map(({ 0: number, index: start }) => ({
     start,
     end: start + number.length,

@@ -149,7 +149,7 @@ function pathFeatures(
       'fills the first cell':
         entry <= name.start && !hasWords(entry, name.start) && isFirst && /^\t.{0,200}\p{L}{4}/u.test(link),
       'follows a cell with words':
-        unit !== 'item' && /\p{L}{3}[^\t]{0,40}\t/u.test(text.slice(sum.line.start, name.start)) && form === 'row',
+        form === 'row' && unit !== 'item' && /\p{L}{3}[^\t]{0,40}\t/u.test(text.slice(sum.line.start, name.start)),
       'next cell': link === '\t',
       'spending between': isNear && wordingIn([gap], scope.segmented) === 'spending',
       [`${form}, near, marked`]: isNear && isMarked(name),
