@@ -83,5 +83,7 @@ it('reads number words in the language of each text', () => {
   expect(isKept('It passed with 5 for and 2 against.', 'Fem stemte for, og to stemte imod.', 'da')).toBe(true);
   expect(isKept('Der var fem for og to imod, og det blev godkendt.', 'It was carried by 5 to 1.')).toBe(false);
   expect(isKept('There were 2 grants.', 'It went to the fire brigade.')).toBe(false);
-  expect(isKept('La taxe de la commune a été augmentée de 5 pour cent dans le budget.', 'The local tax was raised by 5%.')).toBe(true);
+  expect(
+    isKept('La taxe de la commune a été augmentée de 5 pour cent dans le budget.', 'The local tax was raised by 5%.'),
+  ).toBe(true);
 });
