@@ -3,6 +3,7 @@ import { backup, type DatabaseSync } from 'node:sqlite';
 import PQueue from 'p-queue';
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
+import { setTestedFlags } from '#pipeline/system/config/compiler-flags.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isCorruption } from '#pipeline/system/system-errors.ts';
 import { type Changes, changesFor, isEmpty, type Sources, sourcesOf } from './changes.ts';
@@ -157,6 +158,8 @@ async function updateCopy(options: UpdateOptions, sources: Sources): Promise<Upd
 const pagesPerStep = 10_000;
 
 async function build(options: UpdateOptions, sources: Sources): Promise<Update> {
+  // By default V8 lets the heap grow to four times what is in use, which is most of a large build's memory.
+  setTestedFlags('--heap-growing-percent=33');
   return replaceAtomically(options.file, async (file) => {
     const db = openForWriting(file);
     try {
