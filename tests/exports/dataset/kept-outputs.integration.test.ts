@@ -77,7 +77,9 @@ it('follows a mask, a closure, a new version, a rename, an answer and a removal'
   await settled(['varnished'], ['wrenfield', 'reprimand']);
 
   gone.add('ulverton');
-  await library.correct(await add('attachment', paper, { byWording: true }), [{ op: 'clear' }]);
+  const attachment = await add('attachment', paper, { byWording: true });
+  // The server may withhold it at that very moment, which refuses the approval.
+  await vi.waitFor(() => library.correct(attachment, [{ op: 'clear' }]), { timeout: 30_000, interval: 1_000 });
   await http('review', 'links/person', { action: 'rename', targets: ['Sunita Oakes'], name: 'Tabitha Wrenfield' });
   await add('second', minutes('chestnut'));
   await settled(['varnished', 'chestnut'], ['walnut']);
