@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { minutesRecord } from '#schemas/record.ts';
 import { descendantsOf, isGone } from '../servers/cluster.ts';
-import { end, fillFolder, hashesBelow, minutebook, start, until } from './command.ts';
+import { end, hashesBelow, makePdf, minutebook, minutesLines, start, until } from './command.ts';
 
 const documents = 40;
 const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-import-'));
@@ -28,7 +28,12 @@ function expectWhole(store: string): void {
 }
 
 beforeAll(async () => {
-  await fillFolder(minutes, documents);
+  fs.mkdirSync(minutes);
+  for (let number = 0; number < documents; number++) {
+    // Two of one day would be versions that nothing orders.
+    const lines = minutesLines(number).map((line) => (number < 28 ? line : line.replace('March', 'January')));
+    fs.writeFileSync(path.join(minutes, `${String(number).padStart(3, '0')}.pdf`), await makePdf([{ lines }]));
+  }
   const { code, stderr } = await minutebook(['import', minutes, '--store', undisturbed, '--quiet', '--jobs', '1']);
   expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
 });

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { revisionOf } from '#catalogue/links/papers/names.ts';
-import { makePdf } from '../apps/command.ts';
+import { fillFolder, makePdf } from '../apps/command.ts';
 import { openOffice, order, put, run, versions } from './revisions.ts';
 
 const anonymous = { resident: 'Somebody' };
@@ -60,6 +60,13 @@ it('publishes neither of two that nothing orders, and fails until a person has c
   await order(office, 'order', id);
   expect((await run(office, 'update')).code).toBe(0);
   expect(await office.published()).toMatch(/^(?!.*Quill).*Somebody/s);
+});
+
+it('counts many meetings without an order in the summary of an import', async () => {
+  await using office = await openOffice();
+  await fillFolder(office.folder, 40);
+  const { code, stderr } = await run(office, 'import', office.folder, '--quiet');
+  expect([code, stderr]).toEqual([8, expect.stringMatching(/\d+ meetings not public until a version is chosen/)]);
 });
 
 it('keeps two committees apart that share their members and all but one decision', async () => {

@@ -128,6 +128,7 @@ export function warningParts(end: Ended, settings: Settings): Part[] {
         [replacements.filter(({ earlierNames }) => !earlierNames).length, 'file', 'now stored twice'],
         [replacements.flatMap(({ notCarried = [] }) => notCarried).length, 'correction', pc.yellow('not carried over')],
         [report.restored?.filter(({ counts }) => !counts).length, 'earlier version', pc.yellow('back but not counted')],
+        [report.unordered?.length, 'meeting', pc.yellow('not public until a version is chosen')],
         [renamed.length, 'file', 'renamed'],
         [gone.length, 'file', 'gone but kept'],
       )}.`,
