@@ -22,7 +22,7 @@ const minutes = (number: number) =>
     items: [item(1, `Plot ${number}`)],
   });
 
-async function costAmong(size: number, url: string) {
+async function costAmong(size: number, url: string, withOthers: boolean) {
   const store = await storeOf(...Array.from({ length: size }, (_, number) => minutes(number)));
   await completeArrivals(store);
   const [catalogue, out] = [`${size}.sqlite`, `data-${size}`].map((name) => path.join(scratchFolder(), name)) as [
@@ -34,10 +34,12 @@ async function costAmong(size: number, url: string) {
   );
   await using archive = new Archive(await openLocalResources({ store: '', catalogue, jobs: 1 }, store));
   await archive.run('export', { to: 'json', out });
-  await archive.run('push', { to: 'meilisearch', url, index: `among-${size}` });
-  await archive.run('export', { to: 'json', out: `${out}-all`, all: true });
-  await archive.run('push', { to: 'meilisearch', url, index: `all-among-${size}`, all: true });
-  await archive.run('publish', { out: `${out}-site`, unreviewed: true, pdf: false });
+  await archive.run('push', { to: 'meilisearch', url, index: `among-${size}-${withOthers}` });
+  if (withOthers) {
+    await archive.run('export', { to: 'json', out: `${out}-all`, all: true });
+    await archive.run('push', { to: 'meilisearch', url, index: `all-among-${size}`, all: true });
+    await archive.run('publish', { out: `${out}-site`, unreviewed: true, pdf: false });
+  }
   await archive.run('updateOutputs', { logs: 'restart' });
   const [record, log] = [minutes(size), openRunLog(store)];
   await keep(store, record);
@@ -47,9 +49,9 @@ async function costAmong(size: number, url: string) {
   for (const spy of spies) spy.mockClear();
   const { outputs } = await archive.run('updateOutputs', { logs: 'follow' });
   expect(outputs.map(({ kind, state, count }) => `${kind} ${state} ${count}`).sort()).toEqual([
-    ...Array(2).fill(`dataset updated ${size + 1}`),
-    ...Array(2).fill('index updated 1'),
-    `site updated ${size + 1}`,
+    ...Array(withOthers ? 2 : 1).fill(`dataset updated ${size + 1}`),
+    ...Array(withOthers ? 2 : 1).fill('index updated 1'),
+    ...(withOthers ? [`site updated ${size + 1}`] : []),
   ]);
   const keys = spies.flatMap(({ mock }) => mock.calls.map(([key]) => key));
   expect(keys.filter((key) => /^(?:originals|records|history|publication|arrivals)\/$/.test(key))).toEqual([]);
@@ -57,11 +59,14 @@ async function costAmong(size: number, url: string) {
   return keys.length + files.length;
 }
 
-it('costs no more in a larger archive, and does not list it', async () => {
-  const search = await startMeilisearch();
-  onTestFinished(() => search.close());
-  vi.stubEnv('MINUTEBOOK_MEILISEARCH_KEY', meilisearchKey);
-  vi.stubEnv('XDG_CACHE_HOME', scratchFolder());
-  const [small = 0, large] = await Array.fromAsync(sizes, (size) => costAmong(size, search.url));
-  expect(large).toBeLessThanOrEqual(1.1 * small);
-});
+it.each([false, true])(
+  'costs no more in a larger archive, and does not list it (other outputs: %s)',
+  async (withOthers) => {
+    const search = await startMeilisearch();
+    onTestFinished(() => search.close());
+    vi.stubEnv('MINUTEBOOK_MEILISEARCH_KEY', meilisearchKey);
+    vi.stubEnv('XDG_CACHE_HOME', scratchFolder());
+    const [small = 0, large] = await Array.fromAsync(sizes, (size) => costAmong(size, search.url, withOthers));
+    expect(large).toBeLessThanOrEqual(1.1 * small);
+  },
+);
