@@ -9,10 +9,13 @@ import { ocrLanguage } from './ocr-languages.ts';
 const load = createRequire(import.meta.url);
 const labelOf = (model: string): string => `${model} ${load(`@tesseract.js-data/${model}/package.json`).version}`;
 
+/** Versions of canvas that draw the same pixels as an earlier one. They take its label, so that stored OCR is reused. */
+const drawsLike: Readonly<Record<string, string>> = { '1.2.2': '1.1.1' };
+
 export const engineVersion = [
   `tesseract.js ${tesseractJs.version}`,
   `pdfjs ${pdfjs.version}`,
-  `canvas ${canvas.version}`,
+  `canvas ${drawsLike[canvas.version] ?? canvas.version}`,
   ...ocrLanguage.options.map(labelOf),
 ].join(', ');
 

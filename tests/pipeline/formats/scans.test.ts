@@ -56,6 +56,15 @@ it('puts a transparent PNG on white', () => {
   expect(quarters(pngPage(image('transparent.png')))).toBe('#...');
 });
 
+it('reads a PNG whose comment has a wrong checksum, and refuses one whose pixels have', () => {
+  const file = image('transparent.png');
+  const comment = Buffer.from('\0\0\0\x03tEXta\0b\0\0\0\0', 'latin1');
+  expect(pngPage(Buffer.concat([file.subarray(0, 33), comment, file.subarray(33)]))).toEqual(pngPage(file));
+  const start = file.indexOf('IDAT');
+  file.writeUInt32BE(0, start + 4 + file.readUInt32BE(start - 4));
+  expect(() => pngPage(file)).toThrow(/crc/i);
+});
+
 it('turns a photo upright on a page as high as A4, and stretches a fax', () => {
   expect(wrapped(image('exif-rotated.jpg')).toString()).toContain('561.33 0 0 842.00 0 0 cm 0 -1 1 0 0 1 cm');
   expect(wrapped(image('g3-fax.tif')).toString()).toContain('/MediaBox [0 0 280.67 842.00]');
