@@ -16,6 +16,7 @@ import { restatedTitles } from './restated-titles.ts';
 import { isMisread, isRecognised, runningKey, withoutLogo } from './running-keys.ts';
 import { scannedFurniture } from './scanned-headers.ts';
 import { restOfFooters } from './small-footers.ts';
+import { keepRowsWhole } from './text-rows.ts';
 
 /** Given the rows of each page, returns the furniture lines with their kind. */
 export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKind> {
@@ -33,6 +34,10 @@ export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKi
   for (const line of restatedTitles(pages, found)) found.set(line, 'running-line');
   for (const line of restOfFooters(pages, found)) found.set(line, 'running-line');
   for (const [line, kind] of scannedFurniture(pages, found)) found.set(line, kind);
+  keepRowsWhole(
+    pages.flatMap(({ rows }) => rows),
+    found,
+  );
   return found;
 }
 

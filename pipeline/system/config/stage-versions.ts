@@ -14,7 +14,7 @@ const versions = {
   read: `13 pdfjs ${pdfjs.version}`,
   judge: '5',
   recognise: `${ocrStages.current} ${engineVersion}`,
-  'lay out': '26',
+  'lay out': '27',
   split: '12',
   segment: '27',
   extract: '37',
