@@ -1,6 +1,7 @@
 // Tells what a public output lacks or waits for.
 import pc from 'picocolors';
 import type { OnReadAgain } from '#catalogue/protection/read-again.ts';
+import type { ExportSummary } from '#exports/summary.ts';
 import type { Unordered } from '#operations/tasks/output/unordered.ts';
 import { lackingText } from '#pipeline/public/unanswered.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
@@ -9,9 +10,20 @@ import type { Settings } from './settings.ts';
 import { counted, notice } from './terminal.ts';
 import { unorderedText } from './views/news-view.ts';
 
+type Lacking = Parameters<typeof lackingText>[0] & Unordered & Pick<ExportSummary, 'outdated' | 'damaged'>;
+
 /** Also speaks with --quiet. */
-export function failIfLacking(lacking: Parameters<typeof lackingText>[0] & Unordered, { json }: Settings): void {
-  for (const message of [lackingText(lacking), ...(lacking.unordered ?? []).map(unorderedText)].filter(Boolean)) {
+export function failIfLacking(lacking: Lacking, { json }: Settings): void {
+  const { outdated, damaged, unordered = [] } = lacking;
+  const messages = [
+    lackingText(lacking),
+    outdated &&
+      `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook upgrade\`.`,
+    damaged &&
+      `Left out ${counted(damaged, 'document')} with a damaged history or a damaged other version. Run \`minutebook verify\`.`,
+    ...unordered.map(unorderedText),
+  ];
+  for (const message of messages.filter(Boolean)) {
     notice(json ? JSON.stringify({ kind: 'warning', message }) : `${pc.yellow('warning')} ${message}`);
     process.exitCode ||= errorTable.partial.exitCode;
   }

@@ -211,10 +211,10 @@ export async function inheritProtection(
       const papers = await read((db) => possiblePapers(db, id, text));
       for (const paper of papers) withhold(paper, meeting ? 'outdated' : 'damaged', [id]);
     }
-    if (version !== null) continue;
-    const { fileId: file, history, allRecords } = await documentState(store, id);
+    const { fileId: file, history, allRecords, damage } = await documentState(store, id);
+    if (version !== null && damage.length > 0) withhold(id, 'damaged', []);
     // Nothing can have been hidden in a file that was never read.
-    if (history.checksums.size + allRecords.length === 0) continue;
+    if (version !== null || history.checksums.size + allRecords.length === 0) continue;
     documents[id] = { file, version, fingerprint, answer };
     const possible = await possibleVersions(store, read, id, await hidesText(store, file));
     const others = [...new Set([...formerIds, ...possible])].filter((other) => documents[other]?.file !== file);

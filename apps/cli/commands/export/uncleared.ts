@@ -13,18 +13,6 @@ export function unclearedText({ uncleared, onlyCleared }: { uncleared?: number; 
     : `This includes ${documents}. Add --cleared to leave such documents out.`;
 }
 
-/** Empty if there were none. */
-export function outdatedText({ outdated, damaged }: { outdated?: number; damaged?: number }): string {
-  return [
-    outdated &&
-      `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook upgrade\`.`,
-    damaged &&
-      `Left out ${counted(damaged, 'document')} with a damaged history or a damaged other version. Run \`minutebook verify\`.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
 export function warnOfUndecided(
   { undecided }: { readonly undecided?: readonly string[] | undefined },
   output: 'dataset' | 'index',
