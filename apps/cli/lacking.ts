@@ -1,7 +1,6 @@
 // Tells what a public output lacks or waits for.
 import pc from 'picocolors';
 import type { OnReadAgain } from '#catalogue/protection/read-again.ts';
-import type { ExportSummary } from '#exports/summary.ts';
 import type { Unordered } from '#operations/tasks/output/unordered.ts';
 import { lackingText } from '#pipeline/public/unanswered.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
@@ -10,20 +9,15 @@ import type { Settings } from './settings.ts';
 import { counted, notice } from './terminal.ts';
 import { unorderedText } from './views/news-view.ts';
 
-type Lacking = Parameters<typeof lackingText>[0] & Unordered & Pick<ExportSummary, 'outdated' | 'damaged'>;
+type Lacking = Parameters<typeof lackingText>[0] & Unordered & { readonly damaged?: number };
 
 /** Also speaks with --quiet. */
 export function failIfLacking(lacking: Lacking, { json }: Settings): void {
-  const { outdated, damaged, unordered = [] } = lacking;
-  const messages = [
-    lackingText(lacking),
-    outdated &&
-      `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook upgrade\`.`,
+  const { damaged, unordered = [] } = lacking;
+  const damage =
     damaged &&
-      `Left out ${counted(damaged, 'document')} with a damaged history or a damaged other version. Run \`minutebook verify\`.`,
-    ...unordered.map(unorderedText),
-  ];
-  for (const message of messages.filter(Boolean)) {
+    `Left out ${counted(damaged, 'document')} with a damaged history or a damaged other version. Run \`minutebook verify\`.`;
+  for (const message of [lackingText(lacking), damage, ...unordered.map(unorderedText)].filter(Boolean)) {
     notice(json ? JSON.stringify({ kind: 'warning', message }) : `${pc.yellow('warning')} ${message}`);
     process.exitCode ||= errorTable.partial.exitCode;
   }

@@ -1,7 +1,7 @@
 import type { Listing } from '#catalogue/inventory.ts';
 import { type LeftOutCounts, withOmission } from '#pipeline/public/left-out.ts';
 import type { Protect } from '#pipeline/public/protected-store.ts';
-import { lackingIn } from '#pipeline/public/unanswered.ts';
+import { damagedIn, lackingIn } from '#pipeline/public/unanswered.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { readPlacements } from '../search/placements.ts';
@@ -113,7 +113,8 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   if (saved.placements !== nameOf(digests) || saved.count !== held)
     await save({ placements: await sent.write(digests), count: held });
   if (isMoved) await sent.deleteAllBut(nameOf(digests));
-  const { uncleared, leftOut, outdated, damaged, undecided } = tally;
+  const { uncleared, leftOut, outdated, undecided } = tally;
+  const damaged = Math.max(tally.damaged, publicStore ? damagedIn(publicStore.checked) : 0);
   const unanswered = publicStore ? lackingIn(publicStore.checked).unanswered : 0;
   const withoutItems = index.passages ? 0 : [...placements.values()].filter(({ hasItems }) => !hasItems).length;
   return {

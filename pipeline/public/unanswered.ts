@@ -18,6 +18,10 @@ export function lackingIn(checked: Checked): Lacking {
   };
 }
 
+/** Also counts those that have lost their record, which no output comes across. */
+export const damagedIn = (checked: Checked): number =>
+  Object.values(checked).filter(({ hold }) => hold === 'damaged').length;
+
 export const howToAnswer =
   'Run `minutebook publication FOLDER` with --already-public, --needs-approval or --by-wording.';
 

@@ -4,24 +4,30 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { cliFor, newFolder } from '../upgrade/frozen-store.ts';
 
-it('exits with 8 until the store is repaired, also with --quiet', async () => {
+const damages = {
+  'a conflict copy'(store: string, id: string) {
+    const input = path.join(store, 'history', id, 'input.000001');
+    fs.renameSync(`${input}.json`, `${input} (conflicted copy).json`);
+  },
+  'a lost record': (store: string, id: string) => fs.rmSync(path.join(store, 'records', id), { recursive: true }),
+};
+
+it.each(Object.entries(damages))('exits with 8 after %s, until the store is repaired', async (_, damage) => {
   const { run, json, store } = cliFor(path.join(newFolder(), 'store'));
   const files = ['2024-01-16.pdf', '2024-03-12.pdf'].map((name) => path.resolve('docs/example/delivery', name));
   await json('import', ...files, '--already-public');
   const [id = ''] = fs.readdirSync(path.join(store, 'history'));
   await json('corrections', 'clear', id);
-  const input = path.join(store, 'history', id, 'input.000001');
-  fs.renameSync(`${input}.json`, `${input} (conflicted copy).json`);
-  const outputs = () => [
-    ['export', '--to', 'json', '--out', newFolder()],
-    ['export', '--to', 'ndjson', '--public', '--out', newFolder()],
-    ['publish', '--no-pdf', '--out', newFolder()],
-  ];
+  damage(store, id);
+  const feed = ['export', '--to', 'ndjson', '--public'];
+  const { cursor } = JSON.parse((await run(...feed, '--out', newFolder(), '--json')).stdout);
+  const outputs = [['export', '--to', 'json'], feed, [...feed, '--since', cursor], ['publish', '--no-pdf']];
 
-  for (const command of outputs()) {
-    const { code, stdout, stderr } = await run(...command, '--quiet');
+  for (const command of outputs) {
+    const { code, stdout, stderr } = await run(...command, '--out', newFolder(), '--quiet');
     expect([code, stdout + stderr], command.join(' ')).toEqual([8, expect.stringContaining('minutebook verify')]);
   }
   await run('verify', '--repair');
-  for (const command of outputs()) expect((await run(...command)).code, command.join(' ')).toBe(0);
+  await run('retry');
+  for (const command of outputs) expect((await run(...command, '--out', newFolder())).code, command.join(' ')).toBe(0);
 });

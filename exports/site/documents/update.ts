@@ -111,7 +111,8 @@ function fileJudge(
     if (file.records.length > 0)
       return Array.fromAsync(file.records, (ref) => judge(store, ref, criteria, dates?.get(ref.id), file.damage));
     const { id, name } = await describe(await documentState(store, file.id));
-    return [{ id, name, reason: 'no-record' }];
+    if (store.checked[id]?.hold !== 'damaged') return [{ id, name, reason: 'no-record' }];
+    return [{ id, name, reason: 'damaged', message: 'Its record is lost, or so is that of another version.' }];
   };
 }
 

@@ -34,10 +34,7 @@ export function findFurniture(pages: readonly PageRows[]): Map<Line, FurnitureKi
   for (const line of restatedTitles(pages, found)) found.set(line, 'running-line');
   for (const line of restOfFooters(pages, found)) found.set(line, 'running-line');
   for (const [line, kind] of scannedFurniture(pages, found)) found.set(line, kind);
-  keepRowsWhole(
-    pages.flatMap(({ rows }) => rows),
-    found,
-  );
+  keepRowsWhole(pages, found);
   return found;
 }
 

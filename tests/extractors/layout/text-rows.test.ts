@@ -52,3 +52,12 @@ it('leaves out a page number between titles that change', () => {
     '- 2 -',
   ]);
 });
+
+it('keeps a stamp between titles that change as furniture, where closures look for it', () => {
+  const rows = [
+    'The old pier          CONFIDENTIAL          Works',
+    'Ferry fares           CONFIDENTIAL          Finance',
+  ];
+  const { furniture } = layOut(documentOf(...rows.map((text) => [text, '', '', '', '', '', '', '', 'It was noted.'])));
+  expect(furniture.map(({ line }) => line.text)).toEqual(['CONFIDENTIAL', 'CONFIDENTIAL']);
+});

@@ -114,8 +114,7 @@ async function publish(
     const hasErrors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].some(
       ({ message }) => message,
     );
-    const isBehind = report.leftOut.some(({ reason }) => reason === 'outdated' || reason === 'damaged');
-    const isPartial = hasErrors || report.unanswered || isBehind;
+    const isPartial = hasErrors || report.unanswered || report.leftOut.some(({ reason }) => reason === 'outdated');
     process.exitCode = report.written ? (isPartial ? errorTable.partial.exitCode : 0) : errorTable.bad_args.exitCode;
     if (settings.json) printJson(report);
     else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
