@@ -134,7 +134,7 @@ export function* personResults(
   const ballots = `SELECT "option", nullif(basis, 'explicit') AS basis, item, title, date, vote FROM voting_record
     WHERE person = ? AND "option" <> 'yes' ORDER BY "option" <> 'no', date DESC, vote`;
   const absences = `SELECT a.id, meeting, date FROM attendance a JOIN meetings m ON m.id = a.meeting AND m.preferred
-    WHERE person = ? AND status IN ('absent', 'excused') ORDER BY date DESC, a.id`;
+    WHERE person = ? AND status IN ('absent', 'excused', 'substituted') ORDER BY date DESC, a.id`;
   for (const { id, dissent } of people) {
     const person = people.length > 1 && id;
     for (const { id: fact, item, title, date, outcome, uncertain } of dissent)
