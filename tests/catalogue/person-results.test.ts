@@ -5,7 +5,7 @@ import { board, meeting, months } from './club.ts';
 
 it('lists every absence of a member for a model, also where a substitute came', async () => {
   const statuses = ['absent', 'excused', 'substituted'] as const;
-  const away = statuses.map((status, at) => meeting(3 + at, board.with(0, ['Ada Finch', { status }])));
+  const away = statuses.map((status, at) => meeting(3 + at, [['Ada Finch', { status }], ...board.slice(1)]));
   const file = await catalogueOf(...months(0, 3, board), ...away);
   const results = reading(file, (db) => [...personResults(db, { name: 'Finch' })]);
   const absences = results.filter((each) => 'meeting' in each);
