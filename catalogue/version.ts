@@ -8,7 +8,7 @@ import { tables, views } from './tables/tables.ts';
 const rules = '45';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '20';
+const publicRules = '21';
 
 const versions = new Map<boolean, string>();
 

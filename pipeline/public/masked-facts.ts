@@ -24,13 +24,11 @@ export function withMasks(record: MinutesRecord, text: string, mask: (text: stri
   const scope = { words, people };
   const meeting = maskedMeeting(masked.meeting, words);
   const hidesDate = meeting.date !== record.meeting.date;
-  const { name } = masked.file;
-  const hidesName = words.isEmbeddedIn(record.file.name) || (hidesDate && /\d/u.test(name));
   const supplied = masked.supplied && { ...masked.supplied };
   if (hidesDate) delete supplied?.date;
   return {
     ...masked,
-    file: { ...masked.file, ...(hidesName && { name: `${maskedName}.pdf` }), ...(hidesDate && { createdAt: null }) },
+    ...(hidesDate && { file: { ...masked.file, createdAt: null } }),
     ...(supplied && { supplied }),
     meeting,
     attendance: masked.attendance.map((person) => ({
@@ -179,14 +177,11 @@ function maskedVote(vote: Vote, { words, people }: Scope): Vote {
   };
 }
 
-/** The link of a masked name leads to what it names. */
 function maskedAttachment(attachment: Attachment, words: MaskedWords): Attachment {
-  const { name, url, evidence } = attachment;
   return {
     ...attachment,
     caseNumber: unlessMasked(attachment.caseNumber),
     fileName: unlessMasked(attachment.fileName),
-    pages: words.hidesNumber(evidence) ? null : attachment.pages,
-    url: isMasked(name) || words.isEmbeddedIn(url ?? '') ? null : unlessMasked(url),
+    pages: words.hidesNumber(attachment.evidence) ? null : attachment.pages,
   };
 }

@@ -3,7 +3,6 @@ import { type Token, textKey, tokenize } from '#extractors/annotations/quotes.ts
 import { spansIn } from '#extractors/annotations/spans.ts';
 import { matchesIn, searchable } from '#extractors/privacy/masks/matches.ts';
 import { merged } from '#extractors/privacy/masks/occurrences.ts';
-import { contracted, nameWordsIn } from '#extractors/privacy/masks/spellings.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 
@@ -24,8 +23,6 @@ interface Place extends Token {
 const maxContext = 12;
 /** Neighbouring words by which a place outside the evidence must fit better to overrule a masked one inside it. */
 const clearLead = 5;
-/** Shorter words are found inside unrelated file names and addresses. */
-const minEmbeddedLength = 4;
 
 export class MaskedWords {
   readonly #masks: readonly Span[];
@@ -98,17 +95,6 @@ export class MaskedWords {
     return places.some(({ index }) => keys.every((key, i) => this.#tokens[index + i]?.key === key));
   }
 
-  /** Whether a file name or an address has masked words, which it may run together, encode or transliterate. */
-  isEmbeddedIn(value: string): boolean {
-    const name = squashed(new URLSearchParams(`v=${value.replaceAll('&', ' ')}`).get('v') ?? value);
-    const secrets = [
-      ...this.#quotes,
-      ...this.#masks.map(({ start, end }) => this.#text.slice(start, end)),
-      ...[...this.#maskedKeys].filter((key) => this.#places.get(key)?.every(({ isMasked }) => isMasked)),
-    ];
-    return secrets.map(squashed).some((secret) => secret.length >= minEmbeddedLength && name.includes(secret));
-  }
-
   /** A word comes from the place whose neighbours it shares: in its evidence, else in its item, else anywhere. */
   #tracesToMask(words: readonly Token[], index: number, origin: Origin, isTouched: boolean): boolean {
     const key = words[index]?.key ?? '';
@@ -141,11 +127,4 @@ export class MaskedWords {
     };
     return shared(-1) + shared(1);
   }
-}
-
-/** "Søren Ågård", "soeren-aagaard" and "SorenAgard" become the same. */
-function squashed(text: string): string {
-  return nameWordsIn(text)
-    .map(({ key }) => contracted(key))
-    .join('');
 }

@@ -7,18 +7,13 @@ import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Attachment, MinutesRecord } from '#schemas/record.ts';
 import { maskedName } from '#schemas/redacted-text.ts';
 
-/**
- * For a cleared view, because a clearance covers only the pages. They may abbreviate a masked name beyond recognition,
- * and all meetings of a volume share them.
- */
+/** For a cleared view, because a clearance covers only its own pages, and all meetings of a volume share the names. */
 export async function withoutSourceNames(
   store: Store,
   view: MinutesRecord,
-  full: MinutesRecord,
   isAlreadyPublic: boolean,
 ): Promise<MinutesRecord> {
-  const isMasked = full.review?.masks?.length || (await hasMask(store, full.file.sha256, isAlreadyPublic));
-  return isMasked ? unnamed(view) : view;
+  return (await hasMask(store, view.file.sha256, isAlreadyPublic)) ? unnamed(view) : view;
 }
 
 /** For a view that hides something, since the address leads to the whole file. */

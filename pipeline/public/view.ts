@@ -163,7 +163,7 @@ async function readView(
   if (shown === null || clearance === undefined) return view;
   if (clearance === 'required' && view.uncleared)
     return { ...view, record: null, withheld: [], omission: omission(null) };
-  return { ...view, record: await withoutSourceNames(store, shown, record, isAlreadyPublic) };
+  return { ...view, record: await withoutSourceNames(store, shown, isAlreadyPublic) };
 }
 
 /** True if `publicView` withholds the whole document. It is much quicker than taking that view. */
@@ -199,12 +199,13 @@ export function publicView(record: MinutesRecord, text: string | null = null): P
       ? [{ document, type: 'item', id: item.id, page: item.pageStart, reason, ...because(pagesOf(item, unchecked)) }]
       : attachments(item.attachments);
   });
-  const masked = record.review?.masks ? withMasks(open, text ?? '', mask) : open;
-  const hidesAny = itemReasons.size > 0 || withheldIds.size > 0 || !!record.review?.masks?.length;
+  const hasMasks = record.review?.masks !== undefined;
+  const masked = hasMasks ? withMasks(open, text ?? '', mask) : open;
+  const hidesAny = itemReasons.size > 0 || withheldIds.size > 0;
   const shown = allowedFields(hidesAny ? withoutAddress(masked) : masked, 'record', { mask, withheldIds });
   return {
-    // An extract is named after its item, often in other words than the title.
-    record: record.items.length > 0 && open.items.length === 0 ? unnamed(shown) : shown,
+    // A file's name may abbreviate a masked name. An extract is named after its item, often in other words.
+    record: hasMasks || (record.items.length > 0 && open.items.length === 0) ? unnamed(shown) : shown,
     withheld: [...items, ...attachments(record.attachments)],
   };
 }

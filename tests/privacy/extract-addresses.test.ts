@@ -4,6 +4,7 @@ import { afterAll, expect, it } from 'vitest';
 import { keys } from '#pipeline/store/objects/keys.ts';
 import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 import { buildWith } from '#pipeline/system/config/current-build.ts';
+import { attachment } from '../catalogue/invented.ts';
 import { exported, removeFolders } from '../exports/exporting.ts';
 import { decided, meeting, review, storeWith } from '../exports/site/publishing.ts';
 
@@ -24,6 +25,25 @@ it('leaves the address of masked minutes with an extract out of a cleared OParl 
   const { files } = await exported(store, 'oparl', { onlyPublic: true, onlyCleared: true });
   expect([...files.values()].join()).toMatch(/^(?!.*DThack)(?=.*resolutionFile).*resultsProtocol/s);
 });
+
+it.each(['csv', 'ndjson', 'opensearch', 'oparl', 'akoma-ntoso'])(
+  'gives neither the name nor the links of a file with a mask in %s, although nobody has approved it',
+  async (format) => {
+    const text = 'Thackeray'.padStart(5_000);
+    const letter = attachment('a1', 'Brev', { url: 'https://example.org/brev-DT.pdf' });
+    const whole = meeting('minutes', { items: [decided(1, 'Kloakering', { attachments: [letter] })] });
+    const minutes = {
+      ...whole,
+      file: { ...whole.file, name: 'klage-DT.pdf' },
+      review: review({ clearance: undefined, masks: [{ start: text.indexOf('T'), end: text.length }] }),
+      extraction: { ...whole.extraction, textSha256: hash('sha256', text) },
+    };
+    const store = await storeWith(minutes);
+    await store.putIfAbsent(keys.text(minutes.id, buildWith(defaultConfiguration).version), Buffer.from(text));
+    const { files } = await exported(store, format, { onlyPublic: true });
+    expect([...files.values()].join()).toMatch(/^(?!.*-DT).*Kloakering/s);
+  },
+);
 
 it.each(['csv', 'ndjson', 'oparl', 'akoma-ntoso'])(
   'names no file whose items are all withheld in %s',
