@@ -3,7 +3,7 @@
 import { requireSnapshot } from '#catalogue/live/snapshot.ts';
 import { type LeftOutCounts, withOmission } from '#pipeline/public/left-out.ts';
 import type { Protect } from '#pipeline/public/protected-store.ts';
-import { damagedIn, lackingIn } from '#pipeline/public/unanswered.ts';
+import { lackingIn } from '#pipeline/public/unanswered.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
@@ -109,7 +109,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const { filter, since } = selection;
     // The reader of an incremental export also lacks those that have not changed.
     const unanswered = publicStore && since !== null ? lackingIn(publicStore.checked).unanswered : 0;
-    if (publicStore) damaged = Math.max(damaged, damagedIn(publicStore.checked));
+    if (publicStore) damaged = Math.max(damaged, lackingIn(publicStore.checked).damaged);
     const counted = {
       format: format.name,
       public: selection.onlyPublic,

@@ -9,15 +9,15 @@ import type { Settings } from './settings.ts';
 import { counted, notice } from './terminal.ts';
 import { unorderedText } from './views/news-view.ts';
 
-type Lacking = Parameters<typeof lackingText>[0] & Unordered & { readonly damaged?: number };
+type Lacking = Parameters<typeof lackingText>[0] & Unordered & { readonly outdated?: number };
 
 /** Also speaks with --quiet. */
 export function failIfLacking(lacking: Lacking, { json }: Settings): void {
-  const { damaged, unordered = [] } = lacking;
-  const damage =
-    damaged &&
-    `Left out ${counted(damaged, 'document')} with a damaged history or a damaged other version. Run \`minutebook verify\`.`;
-  for (const message of [lackingText(lacking), damage, ...unordered.map(unorderedText)].filter(Boolean)) {
+  const { outdated, unordered = [] } = lacking;
+  const behind =
+    outdated &&
+    `Left out ${counted(outdated, 'outdated record')} that may show hidden text. Run \`minutebook upgrade\`, and then this command again.`;
+  for (const message of [lackingText(lacking), behind, ...unordered.map(unorderedText)].filter(Boolean)) {
     notice(json ? JSON.stringify({ kind: 'warning', message }) : `${pc.yellow('warning')} ${message}`);
     process.exitCode ||= errorTable.partial.exitCode;
   }

@@ -8,6 +8,7 @@ import { anchorEdits, positionOf } from '#pipeline/jobs/review/corrections/chang
 import { maskChange } from '#pipeline/jobs/review/corrections/publication.ts';
 import type { Archive } from '#pipeline/jobs/review/corrections/save.ts';
 import { readCorrections, withLayout } from '#pipeline/jobs/review/corrections/state.ts';
+import { historyFault } from '#pipeline/public/history.ts';
 import type { CheckedDocument, Hold } from '#pipeline/public/protected-store.ts';
 import { addedCorrection, carriedCorrection, unplacedMask } from '#pipeline/stages/edits/added-corrections.ts';
 import type { LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
@@ -212,7 +213,8 @@ export async function inheritProtection(
       for (const paper of papers) withhold(paper, meeting ? 'outdated' : 'damaged', [id]);
     }
     const { fileId: file, history, allRecords, damage } = await documentState(store, id);
-    if (version !== null && damage.length > 0) withhold(id, 'damaged', []);
+    const fault = meeting && version ? await historyFault(store, meeting.record, version) : damage[0] && 'damaged';
+    if (version !== null && fault) withhold(id, fault, []);
     // Nothing can have been hidden in a file that was never read.
     if (version !== null || history.checksums.size + allRecords.length === 0) continue;
     documents[id] = { file, version, fingerprint, answer };

@@ -8,7 +8,7 @@ import { earlierVersions } from '#catalogue/versions/lists.ts';
 import { arrivalOf } from '#catalogue/versions/tables.ts';
 import { publicDocumentOf } from '#pipeline/public/document.ts';
 import type { Checked, CheckedDocument, ProtectedStore } from '#pipeline/public/protected-store.ts';
-import { damagedIn, lackingIn } from '#pipeline/public/unanswered.ts';
+import { lackingIn } from '#pipeline/public/unanswered.ts';
 import { readPublicView } from '#pipeline/public/view.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
@@ -186,7 +186,7 @@ function leftOut(
     unanswered: lackingIn(checked).unanswered,
     awaitingApproval: count(({ awaits, hold }) => awaits === 'approval' && !hold),
     outdated: count(({ hold, isStale }) => (hold ? hold === 'outdated' : isStale)),
-    damaged: damagedIn(checked),
+    damaged: lackingIn(checked).damaged,
     uncleared: count(
       ({ answer, hold }, id) => answer && answer !== 'already-public' && !hold && cleared?.has(id) === false,
     ),

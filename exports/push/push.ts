@@ -1,7 +1,7 @@
 import type { Listing } from '#catalogue/inventory.ts';
 import { type LeftOutCounts, withOmission } from '#pipeline/public/left-out.ts';
 import type { Protect } from '#pipeline/public/protected-store.ts';
-import { damagedIn, lackingIn } from '#pipeline/public/unanswered.ts';
+import { lackingIn } from '#pipeline/public/unanswered.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { ChangeFeed } from '../changes/feed.ts';
 import { readPlacements } from '../search/placements.ts';
@@ -114,8 +114,8 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
     await save({ placements: await sent.write(digests), count: held });
   if (isMoved) await sent.deleteAllBut(nameOf(digests));
   const { uncleared, leftOut, outdated, undecided } = tally;
-  const damaged = Math.max(tally.damaged, publicStore ? damagedIn(publicStore.checked) : 0);
-  const unanswered = publicStore ? lackingIn(publicStore.checked).unanswered : 0;
+  const { unanswered = 0, damaged: found = 0 } = publicStore ? lackingIn(publicStore.checked) : {};
+  const damaged = Math.max(tally.damaged, found);
   const withoutItems = index.passages ? 0 : [...placements.values()].filter(({ hasItems }) => !hasItems).length;
   return {
     index: index.name,

@@ -45,8 +45,9 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
     const { localBoundary } = await import('#catalogue/protection/local.ts');
     boundary ??= localBoundary(store, { ...options, update: updateForCheck });
     const result = await boundary(id);
-    // Other outputs count the unanswered documents themselves, within their filters.
-    if (id === undefined) options.onLacking?.({ ...lackingIn(result.checked), ...(!isSearch && { unanswered: 0 }) });
+    // Other outputs count the unanswered and the damaged documents themselves.
+    if (id === undefined)
+      options.onLacking?.({ ...lackingIn(result.checked), ...(!isSearch && { unanswered: 0, damaged: 0 }) });
     return result;
   };
   async function updatedFull(): Promise<string> {

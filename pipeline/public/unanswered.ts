@@ -8,6 +8,8 @@ export interface Lacking {
   readonly unanswered: number;
   /** An earlier release made their records, and they could not be read again. */
   readonly stale: number;
+  /** Their history or another version is damaged, or their record is lost. */
+  readonly damaged: number;
 }
 
 export function lackingIn(checked: Checked): Lacking {
@@ -15,24 +17,23 @@ export function lackingIn(checked: Checked): Lacking {
   return {
     unanswered: documents.filter(({ awaits, hold }) => awaits === 'answer' && !hold).length,
     stale: documents.filter(({ isStale, hold }) => isStale && !hold).length,
+    damaged: documents.filter(({ hold }) => hold === 'damaged').length,
   };
 }
-
-/** Also counts those that have lost their record, which no output comes across. */
-export const damagedIn = (checked: Checked): number =>
-  Object.values(checked).filter(({ hold }) => hold === 'damaged').length;
 
 export const howToAnswer =
   'Run `minutebook publication FOLDER` with --already-public, --needs-approval or --by-wording.';
 
 /** Says what to do. Empty if nothing is lacking. It names no file, so the public may see it. */
-export function lackingText({ unanswered = 0, stale = 0 }: { [Kind in keyof Lacking]?: number | undefined }): string {
+export function lackingText(lacking: { [Kind in keyof Lacking]?: number | undefined }): string {
+  const { unanswered = 0, stale = 0, damaged = 0 } = lacking;
   const leftOut = (count: number): string => `Left out ${count.toLocaleString('en')} document${count === 1 ? '' : 's'}`;
   return [
     unanswered > 0 &&
       `${leftOut(unanswered)}, because nobody has said whether the public may see ${unanswered === 1 ? 'it' : 'them'}. ${howToAnswer}`,
     stale > 0 &&
       `${leftOut(stale)} of an earlier release that could not be read again. Run \`minutebook upgrade\` with write access to the store.`,
+    damaged > 0 && `${leftOut(damaged)} with a damaged history or a damaged other version. Run \`minutebook verify\`.`,
   ]
     .filter(Boolean)
     .join(' ');

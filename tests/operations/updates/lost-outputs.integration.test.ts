@@ -50,6 +50,19 @@ it('fills an emptied bucket and an emptied or deleted index again', async () => 
   expect((await index.getDocuments()).total).toBe(3);
 });
 
+it('fails each push for as long as the index lacks a damaged document', async () => {
+  const { run, must, at } = await town('damaged');
+  const push = ['push', '--to', 'meilisearch', '--url', search.url, '--index', 'damaged', '--quiet'];
+  await must(...push);
+  fs.rmSync(at('minutes-store/records'), { recursive: true });
+  const failure = { code: 8, stderr: expect.stringContaining('minutebook verify') };
+  expect([await run(...push), await run(...push)]).toMatchObject([failure, failure]);
+  await run('verify', '--repair');
+  await must('retry');
+  await must(...push);
+  expect((await engine.index('damaged').getDocuments()).total).toBe(3);
+});
+
 it('remembers no place that it has refused, and lets one run write at a time', async () => {
   const { run, must, at } = await town('refused');
   await client.putObject('refused', 'index.html', 'Ours');
