@@ -29,6 +29,8 @@ export interface SourcedRows extends DocumentRows {
   /** The further names under which its file was delivered. */
   readonly otherNames?: readonly string[];
   readonly isDateMasked?: boolean | undefined;
+  /** The name of its file, which a public view may lack. */
+  readonly storedName?: string | undefined;
 }
 
 /** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`.
@@ -80,7 +82,8 @@ export async function rowsOf(
     ...((inputs.damage.length > 0 || isUncheckedDocument(asAnswered(own, inputs.answer))) && { withheld: 1 as const }),
   }));
   const otherNames = await readOtherNames(store, inputs.nameKeys);
-  return { ...rows, documents, issues, passages, failures, record, own, text, otherNames, isDateMasked };
+  const storedName = isPublic ? loaded.record.file.name : undefined;
+  return { ...rows, documents, issues, passages, failures, record, own, text, otherNames, isDateMasked, storedName };
 }
 
 async function staysWithheld(store: Store, record: MinutesRecord): Promise<0 | 1> {

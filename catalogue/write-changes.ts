@@ -131,7 +131,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeOutsideSums = outsideSumWriter(db);
   const writePrompts = promptWriter(db);
   const writeFilterText = filterTextWriter(db);
-  return (inputs, { record, own, text, otherNames = [], isDateMasked, ...found }) => {
+  return (inputs, { record, own, text, otherNames = [], isDateMasked, storedName, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
@@ -143,7 +143,7 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
       writeUngraded(record);
       writeSignature(record);
       const isReviewed = rows.documents[0]?.review === 'reviewed';
-      writeDateEvidence(record, { passages: rows.passages, text, isReviewed, isDateMasked });
+      writeDateEvidence(record, { passages: rows.passages, text, isReviewed, isDateMasked, storedName });
       writePresiding(record, rows);
       writeClaims(record, rows);
       // What closes an item may be a decision, which a paper no longer shows.

@@ -58,6 +58,14 @@ it('shows the repaired date everywhere, with the printed one, until that is mask
   expect(await showing()).toEqual([]);
 });
 
+it('keeps the repaired date when a mask takes the name of the file away', async () => {
+  const { id, must, showing } = await office('--already-public', { ...misdated, remark: 'Hester Quill wrote.' });
+  const everywhere = await showing();
+  await must('corrections', 'mask', id, 'Hester Quill');
+  expect([everywhere.length, await showing()]).toEqual([8, everywhere]);
+  expect(await must('search', 'pond', '--public', '--json')).not.toContain('2025-01-14.pdf');
+});
+
 it('does not restore a date that is masked elsewhere in the minutes', async () => {
   const { id, must, showing, dates } = await office('--already-public', {
     ...misdated,

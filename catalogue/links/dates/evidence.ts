@@ -16,7 +16,7 @@ import type { Member } from './series.ts';
 /** `agreed_orders` lists the readings of the name that fit the record's date; it is null if either has no date. */
 export const dateDefinitions: readonly string[] = [
   `CREATE TABLE link_dates (meeting TEXT PRIMARY KEY REFERENCES meetings(id) ON DELETE CASCADE, series TEXT NOT NULL,
-    agreed_orders TEXT, doubt TEXT) STRICT`,
+    path TEXT NOT NULL, agreed_orders TEXT, doubt TEXT) STRICT`,
   'CREATE INDEX link_dates_series ON link_dates(series)',
   'CREATE INDEX link_dates_doubted ON link_dates(series) WHERE doubt NOT NULL',
 ];
@@ -57,6 +57,8 @@ const dateReach = 32;
 export interface DateEvidence {
   /** Equal for the files whose names follow one pattern. */
   readonly series: string;
+  /** It orders the series, and is not public. */
+  readonly path: string;
   readonly agreedOrders: string | null;
   readonly doubt: Doubt | null;
 }
@@ -66,15 +68,18 @@ interface Context {
   readonly passages: readonly PassageRow[];
   readonly text?: string | null | undefined;
   readonly isReviewed: boolean;
+  /** The name of its file. */
+  readonly storedName?: string | undefined;
   /** From `masksDate`. */
   readonly isDateMasked?: boolean | undefined;
 }
 
 export function dateEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, context: Context) => void {
-  const insert = db.prepare('INSERT INTO link_dates VALUES (?, ?, ?, ?)');
+  const insert = db.prepare('INSERT INTO link_dates VALUES (?, ?, ?, ?, ?)');
   return (record, context) => {
     const found = dateEvidenceOf(record, context);
-    if (found) insert.run(record.id, found.series, found.agreedOrders, found.doubt && JSON.stringify(found.doubt));
+    if (found)
+      insert.run(record.id, found.series, found.path, found.agreedOrders, found.doubt && JSON.stringify(found.doubt));
   };
 }
 
@@ -82,11 +87,12 @@ export function dateEvidenceOf(record: MinutesRecord, context: Context): DateEvi
   const { file, language, meeting, documentKind } = record;
   // The meetings of a volume are dated together, when it is split.
   if (file.part || documentKind === 'other') return null;
-  const { pattern, readings } = readFileName(file.path ?? file.name, language);
+  const path = (!context.isDateMasked && context.storedName) || (file.path ?? file.name);
+  const { pattern, readings } = readFileName(path, language);
   const agreed = readings.filter((reading) => meeting.date !== null && covers(reading, meeting.date));
   const agreedOrders = meeting.date === null || readings.length === 0 ? null : agreed.map(({ order }) => order).join();
   const doubt = context.isDateMasked ? null : doubtOf(record, context, readings, agreedOrders === '');
-  return { series: `${language} ${pattern}`, agreedOrders, doubt };
+  return { series: `${language} ${pattern}`, path, agreedOrders, doubt };
 }
 
 /**

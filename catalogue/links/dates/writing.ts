@@ -12,11 +12,10 @@ type Row = Readonly<Record<string, SQLOutputValue>>;
 const changedSeriesSql = `SELECT DISTINCT series FROM link_dates WHERE doubt NOT NULL AND series IN
   (SELECT value FROM json_each(?) UNION SELECT series FROM link_changes CROSS JOIN link_dates USING (meeting))`;
 
-const inSeries =
-  'FROM link_dates l JOIN meetings m ON m.id = l.meeting JOIN documents d ON d.id = m.id WHERE l.series = ?';
+const inSeries = 'FROM link_dates l JOIN meetings m ON m.id = l.meeting WHERE l.series = ?';
 
 /** A `Member`. Towns name their files alike, so a series can be long, and JSON is read faster than rows. */
-const memberSql = `json_object('id', m.id, 'path', coalesce(d.path, d.name), 'date', m.document_date,
+const memberSql = `json_object('id', m.id, 'path', l.path, 'date', m.document_date,
   'previous', m.previous_meeting, 'next', m.next_meeting, 'agreedOrders', json('["' || replace(l.agreed_orders, ',', '","') || '"]'))`;
 
 /** `stale` has the `series` of each deleted meeting. Returns the old and new placement of each whose date has changed. */

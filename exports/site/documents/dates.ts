@@ -15,9 +15,8 @@ export function datingWriter(db: DatabaseSync): (file: string, verdict: Verdict,
   const insert = db.prepare('INSERT INTO site_dates VALUES (?, ?, ?, ?, ?, ?)');
   return (file, { id, dating }, repaired) => {
     if (dating === undefined) return;
-    const { series, doubt, agreedOrders, record } = dating;
+    const { series, path, doubt, agreedOrders, record } = dating;
     const { date, previousMeeting: previous, nextMeeting: next } = record.meeting;
-    const path = record.file.name;
     const member: Member = { id, path, date, previous, next, agreedOrders: agreedOrders?.split(',') ?? null };
     insert.run(id, file, series, JSON.stringify(member), doubt && JSON.stringify(doubt), repaired ?? null);
   };

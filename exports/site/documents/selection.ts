@@ -118,6 +118,7 @@ async function judgeRecord(
   const evidence = dateEvidenceOf(shown, {
     passages: document.text === null ? [] : passageRows(record, document.text, document.outside),
     isReviewed: reviewed,
+    storedName: name,
     isDateMasked: masksDate(record, shown, view.fullText()),
   });
   // The address of a volume also leads to its other meetings, which may be withheld.

@@ -18,7 +18,7 @@ import { unknownAddress } from '#exports/oparl/addresses.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
 import type { InputOf } from '#operations/tasks/registry.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
-import { leftOutText, unclearedText, warnOfUndecided } from './uncleared.ts';
+import { leftOutText, outdatedText, unclearedText, warnOfUndecided } from './uncleared.ts';
 
 type ExportOptions = InputOf<'export'> & { readonly store: string; readonly catalogue?: string };
 
@@ -151,6 +151,7 @@ function summaryText(summary: ExportSummary, out: string, isIncremental: boolean
       : '',
     unclearedText(summary),
     leftOutText(summary),
+    outdatedText(summary),
     isIncremental ? `Next incremental export: --since ${cursor}` : '',
   ]
     .filter((line) => line !== '')

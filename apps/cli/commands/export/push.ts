@@ -13,7 +13,7 @@ import { indexName, passageIndexName } from '#exports/opensearch/index-template.
 import { credentialVariables, type Engine, engineNames, validIndexName } from '#exports/push/engines.ts';
 import type { PushSummary } from '#exports/push/push.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
-import { leftOutText, unclearedText, warnOfUndecided } from './uncleared.ts';
+import { leftOutText, outdatedText, unclearedText, warnOfUndecided } from './uncleared.ts';
 
 interface PushOptions {
   readonly store: string;
@@ -98,6 +98,7 @@ function report(summary: PushSummary, settings: Settings): void {
   const notes = [
     unclearedText(summary),
     leftOutText(summary),
+    outdatedText(summary),
     withoutItems &&
       `The index lacks ${counted(withoutItems, 'document')} with no items. An index made with --passages has their text.`,
   ];

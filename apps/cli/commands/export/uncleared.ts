@@ -13,6 +13,12 @@ export function unclearedText({ uncleared, onlyCleared }: { uncleared?: number; 
     : `This includes ${documents}. Add --cleared to leave such documents out.`;
 }
 
+/** Empty if there were none. */
+export function outdatedText({ outdated }: { outdated?: number }): string {
+  if (!outdated) return '';
+  return `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook upgrade\`.`;
+}
+
 export function warnOfUndecided(
   { undecided }: { readonly undecided?: readonly string[] | undefined },
   output: 'dataset' | 'index',
