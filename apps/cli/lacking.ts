@@ -9,15 +9,11 @@ import type { Settings } from './settings.ts';
 import { counted, notice } from './terminal.ts';
 import { unorderedText } from './views/news-view.ts';
 
-type Lacking = Parameters<typeof lackingText>[0] & Unordered & { readonly outdated?: number };
+type Lacking = Parameters<typeof lackingText>[0] & Unordered;
 
 /** Also speaks with --quiet. */
 export function failIfLacking(lacking: Lacking, { json }: Settings): void {
-  const { outdated, unordered = [] } = lacking;
-  const behind =
-    outdated &&
-    `Left out ${counted(outdated, 'outdated record')} that may show hidden text. Run \`minutebook upgrade\`, and then this command again.`;
-  for (const message of [lackingText(lacking), behind, ...unordered.map(unorderedText)].filter(Boolean)) {
+  for (const message of [lackingText(lacking), ...(lacking.unordered ?? []).map(unorderedText)].filter(Boolean)) {
     notice(json ? JSON.stringify({ kind: 'warning', message }) : `${pc.yellow('warning')} ${message}`);
     process.exitCode ||= errorTable.partial.exitCode;
   }

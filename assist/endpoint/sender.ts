@@ -117,12 +117,13 @@ async function mayDisclose({ store, protect, settings, onBlocked }: Route, docum
   });
   // The image of a page may show any meeting of its file.
   const meetings = document.isImage ? (await readHistory(store, fileId)).meetingIds : [];
+  if ((await countRestrictions(store, fileId)) !== document.restrictions) return false;
   if (!checked[id] || [id, ...meetings].some((each) => checked[each]?.hold))
     throw new MinutebookError(
       'conflict',
       'It was not sent, because a later version has replaced it, or it or another version is damaged, pending or removed. Run `minutebook verify` and `minutebook retry`.',
     );
-  return (await countRestrictions(store, document.fileId)) === document.restrictions;
+  return true;
 }
 
 function outputLimitsIn(body: Body): [name: string, value: number][] {

@@ -215,8 +215,8 @@ export async function inheritProtection(
     const { fileId: file, history, allRecords, damage } = await documentState(store, id);
     const fault = meeting && version ? await historyFault(store, meeting.record, version) : damage[0] && 'damaged';
     if (version !== null && fault) withhold(id, fault, []);
-    // Nothing can have been hidden in a file that was never read.
-    if (version !== null || history.checksums.size + allRecords.length === 0) continue;
+    // Its first record may have arrived meanwhile. Nothing can have been hidden in a file that was never read.
+    if (version !== null || meeting || history.checksums.size + allRecords.length === 0) continue;
     documents[id] = { file, version, fingerprint, answer };
     const possible = await possibleVersions(store, read, id, await hidesText(store, file));
     const others = [...new Set([...formerIds, ...possible])].filter((other) => documents[other]?.file !== file);

@@ -185,7 +185,7 @@ function leftOut(
   const counts = {
     unanswered: lackingIn(checked).unanswered,
     awaitingApproval: count(({ awaits, hold }) => awaits === 'approval' && !hold),
-    outdated: count(({ hold, isStale }) => (hold ? hold === 'outdated' : isStale)),
+    outdated: lackingIn(checked).behind,
     damaged: lackingIn(checked).damaged,
     uncleared: count(
       ({ answer, hold }, id) => answer && answer !== 'already-public' && !hold && cleared?.has(id) === false,

@@ -94,7 +94,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     read: (use) => read(false, use),
     revision: async () => `${await read(false, generationOf)} ${revisionOf(fileOf(false))}`,
   });
-  let lacking: Lacking = { unanswered: 0, stale: 0, damaged: 0 };
+  let lacking: Lacking = { unanswered: 0, behind: 0, damaged: 0 };
   const counts = new WeakMap<Checked, Lacking>();
   const protect: Protect = async (id) => {
     const result = await boundary(id);

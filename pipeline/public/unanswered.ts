@@ -6,8 +6,8 @@ import type { Checked } from './protected-store.ts';
 export interface Lacking {
   /** They have neither an answer nor an approval. */
   readonly unanswered: number;
-  /** An earlier release made their records, and they could not be read again. */
-  readonly stale: number;
+  /** Their records are of an earlier release, or wait for a mask or restriction, and have not been made again. */
+  readonly behind: number;
   /** Their history or another version is damaged, or their record is lost. */
   readonly damaged: number;
 }
@@ -16,7 +16,7 @@ export function lackingIn(checked: Checked): Lacking {
   const documents = Object.values(checked);
   return {
     unanswered: documents.filter(({ awaits, hold }) => awaits === 'answer' && !hold).length,
-    stale: documents.filter(({ isStale, hold }) => isStale && !hold).length,
+    behind: documents.filter(({ isStale, hold }) => (hold ? hold === 'outdated' : isStale)).length,
     damaged: documents.filter(({ hold }) => hold === 'damaged').length,
   };
 }
@@ -26,13 +26,13 @@ export const howToAnswer =
 
 /** Says what to do. Empty if nothing is lacking. It names no file, so the public may see it. */
 export function lackingText(lacking: { [Kind in keyof Lacking]?: number | undefined }): string {
-  const { unanswered = 0, stale = 0, damaged = 0 } = lacking;
+  const { unanswered = 0, behind = 0, damaged = 0 } = lacking;
   const leftOut = (count: number): string => `Left out ${count.toLocaleString('en')} document${count === 1 ? '' : 's'}`;
   return [
     unanswered > 0 &&
       `${leftOut(unanswered)}, because nobody has said whether the public may see ${unanswered === 1 ? 'it' : 'them'}. ${howToAnswer}`,
-    stale > 0 &&
-      `${leftOut(stale)} of an earlier release that could not be read again. Run \`minutebook upgrade\` with write access to the store.`,
+    behind > 0 &&
+      `${leftOut(behind)} with an outdated record. Run \`minutebook upgrade\` with write access to the store.`,
     damaged > 0 && `${leftOut(damaged)} with a damaged history or a damaged other version. Run \`minutebook verify\`.`,
   ]
     .filter(Boolean)

@@ -47,16 +47,15 @@ it('exits with 8 while a record lacks a stored restriction', async () => {
   const [id = ''] = fs.readdirSync(path.join(store, 'history'));
   const data = { ...noMetadata, values: { restricted: true } };
   await appendInput(await openFolderStore(store, { create: false }), id, () => ({ kind: 'metadata', at: null, data }));
-  const outputs = [
-    ['export', '--to', 'json'],
-    ['export', '--to', 'ndjson', '--public'],
-    ['publish', '--no-pdf'],
-  ];
+  const feed = ['export', '--to', 'ndjson', '--public'];
+  const { cursor } = JSON.parse((await run(...feed, '--out', newFolder(), '--json')).stdout);
+  const outputs = [['export', '--to', 'json'], feed, [...feed, '--since', cursor], ['publish', '--no-pdf']];
 
   for (const command of outputs) {
     const { code, stdout, stderr } = await run(...command, '--out', newFolder(), '--quiet');
     expect([code, stdout + stderr], command.join(' ')).toEqual([8, expect.stringContaining('minutebook upgrade')]);
   }
+  expect((await run('search', 'footbridge', '--public')).code).toBe(8);
   await run('upgrade');
   for (const command of outputs) expect((await run(...command, '--out', newFolder())).code, command.join(' ')).toBe(0);
 });
