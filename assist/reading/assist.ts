@@ -65,7 +65,9 @@ export interface Assisted {
 
 export async function assistDocument(id: string, assistance: Assistance): Promise<Assisted> {
   const { store, rebuilder, settings, send, askAgain } = assistance;
-  const { fileId } = await documentState(store, id);
+  const { fileId, unapplied } = await documentState(store, id);
+  // Nothing is sent of a record that waits for a mask.
+  if (unapplied > 0) await rebuilder?.rebuild(id);
   const restrictions = await countRestrictions(store, fileId);
   const meeting = await readMeeting(store, id);
   const { inputs } = meeting;

@@ -216,7 +216,7 @@ export async function inheritProtection(
     const fault = meeting && version ? await historyFault(store, meeting.record, version) : damage[0] && 'damaged';
     if (version !== null && fault) withhold(id, fault, []);
     // Its first record may have arrived meanwhile. Nothing can have been hidden in a file that was never read.
-    if (version !== null || meeting || history.checksums.size + allRecords.length === 0) continue;
+    if (version !== null || (meeting && !(await hides(id))) || history.checksums.size + allRecords.length < 1) continue;
     documents[id] = { file, version, fingerprint, answer };
     const possible = await possibleVersions(store, read, id, await hidesText(store, file));
     const others = [...new Set([...formerIds, ...possible])].filter((other) => documents[other]?.file !== file);

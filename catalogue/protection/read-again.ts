@@ -32,7 +32,9 @@ export function openRereading(
   const triedAt = new Map<string, number>();
   const isDue = (file: string): boolean => performance.now() - (triedAt.get(file) ?? -Infinity) > pause;
   return async (checked) => {
-    const stale = Object.values(checked).flatMap(({ file, isStale, hold }) => (isStale && !hold ? file : []));
+    const stale = Object.values(checked).flatMap(({ file, isStale, hold }) =>
+      isStale && (hold ?? 'outdated') === 'outdated' ? file : [],
+    );
     const files = [...new Set(stale)].filter(isDue);
     if (files.length === 0) return files;
     let done = 0;
