@@ -23,13 +23,24 @@ export function catalogueFileOf(store: Store, named: string | null, { update } =
   if (inStore !== null && isWritable(store.place)) return inStore;
   try {
     const folder = path.join(process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache'), 'minutebook');
-    const cached = path.join(folder, `${hash('sha256', store.place)}.sqlite`);
+    const cached = path.join(folder, cachedName(store));
     if (!update) return existsSync(cached) ? cached : (inStore ?? cached);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
+    if (store.instance && !existsSync(cached)) deleteSharedCatalogues(folder, store);
     return cached;
   } catch {
     throw nameNeeded(store, inStore === null ? 'is not a folder' : 'is read-only');
   }
+}
+
+/** Two servers may have stores of one name. */
+const cachedName = ({ place, instance }: Store): string =>
+  `${hash('sha256', instance ? `${place} ${instance}` : place)}.sqlite`;
+
+/** Up to 0.20.0 they were named by the place alone. No mask or removal would reach them now. */
+function deleteSharedCatalogues(folder: string, { place }: Store): void {
+  for (const name of fs.globSync(`${hash('sha256', place)}.*`, { cwd: folder }))
+    fs.rmSync(path.join(folder, name), { force: true, recursive: true });
 }
 
 const temporaryFiles = new Map<string, string>();
@@ -39,21 +50,18 @@ export function catalogueFileOrTemporary(store: Store, named: string | null): st
   try {
     return catalogueFileOf(store, named);
   } catch {
-    const known = temporaryFiles.get(store.place);
+    const known = temporaryFiles.get(cachedName(store));
     if (known !== undefined) return known;
     const folder = fs.mkdtempSync(temporaryPrefix('minutebook-catalogue-'));
     process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
-    temporaryFiles.set(store.place, path.join(folder, fileName));
+    temporaryFiles.set(cachedName(store), path.join(folder, fileName));
     return path.join(folder, fileName);
   }
 }
 
 /** True for the files that minutebook chooses by itself, so that nothing else of the user's can be there. */
 export function isDefaultCatalogue(store: Store, file: string): boolean {
-  const defaults = [
-    path.join(store.place, fileName),
-    path.join(path.dirname(file), `${hash('sha256', store.place)}.sqlite`),
-  ];
+  const defaults = [path.join(store.place, fileName), path.join(path.dirname(file), cachedName(store))];
   return defaults.some((own) =>
     [own, publicCatalogueFile(own), clearedCatalogueFile(own), modelCatalogueFile(own)].includes(file),
   );

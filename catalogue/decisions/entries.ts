@@ -7,7 +7,7 @@ import { revisionOf } from '../live/snapshot.ts';
 import { type ReadRows, rowsIn, type Within } from './extent.ts';
 import type { FlagFilter, MeasureKind } from './filter-names.ts';
 import { type Participants, participantFinder } from './participants.ts';
-import { type DecisionVotes, voteFinder } from './votes.ts';
+import { type DecisionVotes, hadTwoSides, voteFinder } from './votes.ts';
 
 export interface Entry extends Participants, DecisionVotes, Readonly<Record<FlagFilter, boolean>> {
   readonly id: string;
@@ -97,7 +97,7 @@ export function readEntries(db: DatabaseSync, documents?: readonly string[]): En
       sum: sum?.value ?? null,
       currency: sum?.currency ?? null,
       payees: [...new Set(sums.flatMap(({ payee }) => payee ?? []))],
-      divided: row.hasDissent === 1 || (deciding ? [deciding] : votes).some(({ divided }) => divided === 1),
+      divided: row.hasDissent === 1 || hadTwoSides({ votes, deciding }),
       withAttachments: row.withAttachments === 1,
       closed: row.closed === 1,
       confirmed: row.confirmed === 1,

@@ -30,6 +30,9 @@ export interface DecisionVotes {
   readonly deciding: CountedVote | null;
 }
 
+export const hadTwoSides = ({ votes, deciding }: DecisionVotes): boolean =>
+  (deciding ? [deciding] : votes).some(({ divided }) => divided === 1);
+
 interface Voted {
   readonly item: string;
   readonly outcome: string;

@@ -1,9 +1,11 @@
 // Writes or updates the dataset: each meeting as JSON, the tables, and the changes. See docs/exports.md#the-dataset.
 
+import path from 'node:path';
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { agreesWithCheck } from '#catalogue/inventory.ts';
 import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import { catalogueFileOrTemporary } from '#catalogue/location.ts';
 import { earlierVersions } from '#catalogue/versions/lists.ts';
 import { arrivalOf } from '#catalogue/versions/tables.ts';
 import { publicDocumentOf } from '#pipeline/public/document.ts';
@@ -22,20 +24,21 @@ import { exportCatalogue } from '../selection/catalogue.ts';
 import { matchesInCatalogue } from '../selection/filter.ts';
 import { HiddenMeanwhile } from '../site/documents/later-edits.ts';
 import { digestOf } from '../site/version.ts';
-import { exportedTables, selectTables } from '../tabular/selected-tables.ts';
+import { selectTables } from '../tabular/selected-tables.ts';
 import { entryFiles } from './entries.ts';
 import { openDatasetFolder } from './folder.ts';
-import { announce, type ChangeNumbers, dataPackage, packageName } from './package.ts';
+import { firstItemIds, lastingIds, repeatedAttendance } from './lasting-ids.ts';
+import { announce, changesSoFar, type DatasetState, dataPackage, incompletePackage, packageName } from './package.ts';
 import { jsonSchemaOf } from './schema.ts';
 import { maskedFiles, removeSourceNames } from './source-names.ts';
-import { rowCount, tableFiles } from './tables.ts';
+import { tableFiles } from './tables.ts';
 
 export interface DatasetOrder
   extends Omit<ExportOrder, 'format' | 'settings' | 'onDocument'>,
     Pick<SyncOrder, 'beforeWrite' | 'trustsNotes'>,
     Pick<PushOrder, 'listFromLogs'> {}
 
-const ownPath = /^(?:datapackage\.json|(?:schemas|meetings|papers|tables)\/\w[\w.-]{0,80})$/;
+const ownPath = /^(?:datapackage\.json|(?:schemas|meetings|papers|tables(?:\/\w{1,40})?)\/\w[\w.-]{0,80})$/;
 
 /** With `create`, a missing bucket is made. */
 export async function openDestination(store: Store, out: string, create = false): Promise<Destination> {
@@ -77,9 +80,12 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
 
   const earlier = await destination.readNotes();
   const undecided = new Set(onlyPublic ? earlier?.undecided : []).intersection(new Set(ids));
+  const repeated = repeatedAttendance(db);
+  const lasting = lastingIds(await revisedItems(order, ids, history), repeated);
   const entries = entryFiles({
     db,
     earlier,
+    lasting,
     versionsOf: (own) => oldestFirst(own, history),
     viewOf: (id) => [onlyPublic, publicStore?.checked[id]?.answer],
     async readText(id, version) {
@@ -89,25 +95,26 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
     },
   });
   const papers = entries.filter(({ name }) => name.startsWith('papers/')).length;
-  const rows = Object.fromEntries(exportedTables.map((table) => [table.name, rowCount(db, table)]));
+  const meetingIds = new Map(
+    entries.flatMap(({ name, documents = [] }) => documents.map((id) => [id, path.posix.basename(name, '.json')])),
+  );
+  const { files: tables, rows } = tableFiles({ db, meetingIds, lasting, repeated: repeated.keys() });
   const counts = { ...rows, meetings: entries.length - papers, papers };
-  let changes: ChangeNumbers = { firstChange: earlier?.firstChange ?? 1, lastChange: earlier?.lastChange ?? 0 };
+  let [changes, state] = [changesSoFar(earlier), earlier?.state];
   async function describe(progress: Progress): Promise<Uint8Array> {
     changes = await announce(destination, earlier, progress);
-    return dataPackage({ view: onlyCleared ? 'cleared' : onlyPublic ? 'public' : 'all', ...changes, counts }, progress);
+    const now: DatasetState = { view: onlyCleared ? 'cleared' : onlyPublic ? 'public' : 'all', counts };
+    state = now;
+    return dataPackage(now, changes, progress);
   }
   const doubts = (): Pick<OutputNotes, 'undecided'> => (undecided.size > 0 ? { undecided: [...undecided].sort() } : {});
   const files = await synchronise({
     ...order,
     destination,
     earlier,
-    files: [
-      ...schemaFiles(),
-      ...entries,
-      ...exportedTables.flatMap((table) => tableFiles(db, table)),
-      { name: packageName, rank: 2, content: describe },
-    ],
-    describe: () => ({ holds: 'dataset', ...audience, ...changes, ...doubts() }),
+    files: [...schemaFiles(), ...entries, ...tables, { name: packageName, rank: 2, content: describe }],
+    interim: { name: packageName, content: () => incompletePackage(earlier) },
+    describe: () => ({ holds: 'dataset', ...audience, ...changes, state, ...doubts() }),
     isOwn: (name) => ownPath.test(name),
   });
   return {
@@ -153,6 +160,17 @@ function oldestFirst(ids: readonly string[], history: History): string[] {
   const order = (id: string): string => `${history[id]?.arrival ?? ''} ${id}`;
   const all = new Set(ids.flatMap((id) => [id, ...(history[id]?.formerIds ?? [])]));
   return [...all].sort((one, other) => (order(one) < order(other) ? -1 : 1));
+}
+
+/** Only the full catalogue has the earlier versions. The privacy check has brought it up to date. */
+async function revisedItems(
+  { store, catalogue }: DatasetOrder,
+  ids: readonly string[],
+  history: History,
+): Promise<ReadonlyMap<string, string>> {
+  const lists = ids.filter((id) => history[id]?.formerIds?.length).map((id) => oldestFirst([id], history));
+  if (lists.length === 0) return new Map();
+  return requireSnapshot(catalogueFileOrTemporary(store, catalogue ?? null), false, (db) => firstItemIds(db, lists));
 }
 
 /** A damaged text costs only the exact quotes. */

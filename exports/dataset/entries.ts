@@ -7,11 +7,13 @@ import type { OutputNotes } from '../output/destination.ts';
 import type { OutputFile } from '../output/sync.ts';
 import { keyOf, siteVersion } from '../site/version.ts';
 import { type DocumentFacts, type Fields, factDigests, factReader } from './facts.ts';
+import type { LastingIds } from './lasting-ids.ts';
 import { datasetSchemas, datasetVersion } from './schema.ts';
 
 export interface EntrySource {
   readonly db: DatabaseSync;
   readonly earlier: OutputNotes | undefined;
+  readonly lasting: LastingIds;
   /** The ids of the documents and of their earlier versions, the first to arrive first. */
   versionsOf(ids: readonly string[]): string[];
   /** What decides that text, besides the record. */
@@ -37,7 +39,7 @@ interface Entry {
 const documentsSql = `SELECT id, m.meeting_key AS key, d.kind, d.version
   FROM meetings m JOIN documents d USING (id) ORDER BY m.part, id`;
 
-export function entryFiles({ db, earlier, versionsOf, viewOf, readText }: EntrySource): OutputFile[] {
+export function entryFiles({ db, earlier, lasting, versionsOf, viewOf, readText }: EntrySource): OutputFile[] {
   const groups = Map.groupBy(rowsOf<Row>(db, documentsSql), ({ id, key, kind }) =>
     isPaperKind(kind) ? `${id}.` : key,
   );
@@ -47,7 +49,7 @@ export function entryFiles({ db, earlier, versionsOf, viewOf, readText }: EntryS
   });
   giveIds(entries, earlier);
   const idOf = new Map(entries.flatMap(({ id, rows }) => rows.map((row) => [row.id, id])));
-  const [factsOf, digests] = [factReader(db), factDigests(db)];
+  const [factsOf, digests] = [factReader(db), factDigests(db, lasting)];
   const links = db.prepare('SELECT meeting, item, attachment FROM paper_links WHERE paper = ? ORDER BY id');
   const meetingsOf = ({ type, rows }: Entry): Fields[] =>
     (type === 'paper' ? links.all(rows[0]?.id ?? '') : [])
@@ -75,7 +77,7 @@ export function entryFiles({ db, earlier, versionsOf, viewOf, readText }: EntryS
         siteVersion,
         entry.rows,
         entry.rows.map(({ id }) => [viewOf(id), digests.get(id)]),
-        meetingsOf(entry),
+        lasting(JSON.stringify(meetingsOf(entry))),
       ),
       documents: entry.versions,
       async content() {
@@ -83,7 +85,7 @@ export function entryFiles({ db, earlier, versionsOf, viewOf, readText }: EntryS
         const [issue] = datasetSchemas[entry.type].safeParse(value).error?.issues ?? [];
         if (issue)
           throw new MinutebookError('internal', `${name} is invalid at ${issue.path.join('.')}: ${issue.message}.`);
-        return Buffer.from(`${JSON.stringify(value, withDecimalPoint)}\n`);
+        return Buffer.from(`${lasting(JSON.stringify(value, withDecimalPoint))}\n`);
       },
     };
   });

@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import type { DatabaseSync, SQLOutputValue } from 'node:sqlite';
 import { memoised } from '#catalogue/memoised.ts';
 import type { Column } from '#catalogue/tables/column.ts';
+import type { LastingIds } from './lasting-ids.ts';
 import { fieldOf, heading, lists, type Part, source } from './parts.ts';
 
 type Row = Record<string, SQLOutputValue>;
@@ -21,8 +22,10 @@ interface Place {
   readonly end: SQLOutputValue | undefined;
 }
 
-const headingsSql = `SELECT m.*, coalesce(b.organization,
-    (SELECT min(organization) FROM bodies WHERE scope = m.scope AND b.id IS NULL)) AS organization_name
+/** Of the meeting `m`, whose body is `b`. */
+export const organizationSql =
+  'coalesce(b.organization, (SELECT min(organization) FROM bodies WHERE scope = m.scope AND b.id IS NULL))';
+const headingsSql = `SELECT m.*, ${organizationSql} AS organization_name
   FROM meetings m LEFT JOIN bodies b ON b.id = m.body_id`;
 const headingSql = `${headingsSql} WHERE m.id = ?`;
 const bodiesSql =
@@ -58,6 +61,7 @@ export function factReader(db: DatabaseSync): (id: string, text?: string | null)
           name,
           (byOwner(`${part.table.name} ${part.owner}`).get(owner ?? id) ?? []).map((row) => ({
             ...fieldsOf(part, row),
+            ...(part === lists.items && { document: id }),
             ...listsIn(part.parts, row.id),
             evidence: evidenceOf(row, row[part.wording ?? ''] ?? null, text),
           })),
@@ -95,7 +99,7 @@ function rowsSql({ table, columns, owner = '', wording = '' }: Part): string {
 }
 
 /** By the id of each document, a digest that changes with its facts. It takes one query for each table, not for each document. */
-export function factDigests(db: DatabaseSync): ReadonlyMap<string, string> {
+export function factDigests(db: DatabaseSync, lasting: LastingIds = String): ReadonlyMap<string, string> {
   const queries = [
     ...[heading, source, ...new Set(Object.values(lists).flatMap(withNested))].map(rowsSql),
     `SELECT id, json_array(organization_name) AS json FROM (${headingsSql})`,
@@ -105,7 +109,7 @@ export function factDigests(db: DatabaseSync): ReadonlyMap<string, string> {
   const digests = new Map<string, string>();
   for (const [at, sql] of queries.entries())
     for (const { id, json } of db.prepare(sql).iterate())
-      digests.set(String(id), hash('sha256', `${digests.get(String(id))} ${at} ${json}`));
+      digests.set(String(id), hash('sha256', `${digests.get(String(id))} ${at} ${lasting(String(json))}`));
   return digests;
 }
 

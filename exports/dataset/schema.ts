@@ -4,13 +4,16 @@ import type { Column } from '#catalogue/tables/column.ts';
 import { fieldOf, heading, lists, type Part, source } from './parts.ts';
 
 /** Semantic version of the files' shape. */
-export const datasetVersion = '1.0.0';
+export const datasetVersion = '2.0.0';
 
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/);
 const named = z.strictObject({ id: z.string(), name: z.string() });
 
 const evidence = z.strictObject({
-  page: z.int().positive().describe('1-based page of the document with whose id that of the fact begins'),
+  page: z
+    .int()
+    .positive()
+    .describe("1-based page of its item's `document`, or else of the one with whose id that of the fact begins"),
   box: z.array(z.number()).length(4).nullable().describe('[x, y, width, height] in points, from the top left'),
   quote: z.string().nullable().describe("the words in that place; in a document with closed parts, the fact's own"),
 });
@@ -36,6 +39,7 @@ function shapeOf({ table, columns, wording, parts = {} }: Part): Record<string, 
     const value = linkTypes[refers ?? ''] ?? valueTypes[type];
     return [fieldOf(name), (nullable ? value.nullable() : value).describe(note)];
   });
+  if (table === lists.items.table) fields.push(['document', sha256.describe('the one of `documents` that prints it')]);
   return { ...Object.fromEntries(fields), ...listsOf(parts), ...(wording && { evidence: z.array(evidence) }) };
 }
 
@@ -49,14 +53,12 @@ const listsOf = (parts: Readonly<Record<string, Part>>): Record<string, z.ZodTyp
 
 const common = {
   schemaVersion: z.literal(datasetVersion),
-  id: sha256.describe('the name of this file; it lasts through revisions and corrections'),
+  id: sha256.describe('the name of this file, and its id in the tables; it lasts through revisions and corrections'),
   organization: z.string().nullable().describe('one name for all its spellings'),
   body: named.nullable().describe('likewise; null if it is unknown'),
   bodies: z.array(named).describe('a joint meeting has several'),
   ...shapeOf(heading),
-  documents: z
-    .array(z.strictObject(shapeOf(source)))
-    .describe('its last version, or its extracts; the tables have these ids'),
+  documents: z.array(z.strictObject(shapeOf(source))).describe('its last version, or its extracts'),
 };
 
 const paperLink = z.strictObject({ meeting: sha256, item: z.string().nullable(), attachment: z.string().nullable() });

@@ -28,6 +28,12 @@ export const outputNotes = z.object({
   /** The numbers of a dataset's files in `changes/`. */
   firstChange: z.int().optional(),
   lastChange: z.int().optional(),
+  /** Names those numbers. A dataset that is refilled gets a new one. */
+  series: z.string().optional(),
+  /** What its last complete `datapackage.json` said besides. */
+  state: z.record(z.string(), z.unknown()).optional(),
+  /** The id of the store that writes a folder. */
+  store: z.string().optional(),
   /** The ids of a dataset's documents with words that may be a masked name. */
   undecided: z.array(z.string()).optional(),
   /** The last run has ended by deleting the old versions that a bucket may keep. */

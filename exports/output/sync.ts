@@ -19,6 +19,8 @@ export interface Progress {
   readonly sent: ReadonlyMap<string, SentFile>;
   readonly written: readonly string[];
   readonly deleted: readonly string[];
+  /** The files that were there before, unless the notes were trusted. */
+  readonly listed: ReadonlyMap<string, unknown> | undefined;
 }
 
 export interface SyncOrder {
@@ -27,6 +29,8 @@ export interface SyncOrder {
   readonly files: readonly OutputFile[];
   /** What the notes say besides the files. It is asked again at the end. */
   describe(): Omit<OutputNotes, 'formatVersion' | 'files'>;
+  /** What one of the files says from the first change of another, until it is written itself. */
+  readonly interim?: { readonly name: string; content(): Uint8Array };
   /** No other name is deleted, whatever the notes say. */
   readonly isOwn?: (name: string) => boolean;
   /** Spares the listing, and so does not notice a file that has been lost. */
@@ -54,10 +58,8 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
       `${destination.address} holds an earlier ${earlier.holds}. Choose another --out.`,
     );
   const sent = new Map(Object.entries(earlier?.files ?? {}).filter(([name]) => isOwn(name)));
-  const sizes =
-    earlier && order.trustsNotes
-      ? new Map(Array.from(sent, ([name, { size }]) => [name, size]))
-      : await destination.list();
+  const listed = earlier && order.trustsNotes ? undefined : await destination.list();
+  const sizes = listed ?? new Map(Array.from(sent, ([name, { size }]) => [name, size]));
   const isIntact = ({ name, size }: OutputFile): boolean => {
     const known = sent.get(name);
     return !!known && !known.isPending && sizes.has(name) && sizes.get(name) === (size ?? known.size);
@@ -80,6 +82,17 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
   const touched = [...deleted, ...due.map(({ name }) => name)];
   if (isAnyDue)
     await save([...sent, ...touched.map((name) => [name, { ...sent.get(name), isPending: true }] as const)]);
+  let warning: Promise<void> | undefined;
+  function warnBefore(name: string): Promise<void> | undefined {
+    const { interim } = order;
+    if (warning || !interim || name === interim.name || !sent.has(interim.name) || !sizes.has(interim.name))
+      return warning;
+    sent.set(interim.name, { isPending: true });
+    warning = destination.put(interim.name, interim.content());
+    return warning;
+  }
+  // What is withdrawn goes even if nothing can be written.
+  if (deleted[0]) await warnBefore(deleted[0])?.catch(() => undefined);
   await each(deleted, signal, (name) => destination.remove(name).then(() => void sent.delete(name)));
   const written: string[] = [];
   let fault: unknown;
@@ -95,12 +108,13 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
   async function write(file: OutputFile): Promise<void> {
     const { name, key, documents } = file;
     const make = async (): Promise<string | Uint8Array> =>
-      typeof file.content === 'string' ? file.content : file.content({ sent, written, deleted });
+      typeof file.content === 'string' ? file.content : file.content({ sent, written, deleted, listed });
     const content = await (documents ? make().catch((error: unknown) => skip(file, error)) : make());
     if (content === null) return;
     const own = typeof content === 'string' ? file : { size: content.length, sha256: hash('sha256', content) };
     const sha256 = 'sha256' in own ? own.sha256 : undefined;
     if (!(sha256 && isIntact(file) && sent.get(name)?.sha256 === sha256)) {
+      await warnBefore(name);
       await destination.put(name, content);
       written.push(name);
     }

@@ -55,7 +55,7 @@ export function withoutVersions(summary: ExportSummary, itemCounts: readonly num
 }
 
 /** The FROM and WHERE clauses. In the catalogue, a paper has a row in `meetings` only to own its text. */
-export const exportedRows = ({ name }: Table): string =>
+const exportedRows = ({ name }: Table): string =>
   `FROM ${name} ${name === meetings.name ? `WHERE id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')})` : ''}`;
 
 /** One row at a time. */

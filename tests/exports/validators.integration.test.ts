@@ -4,6 +4,9 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { listDecisions } from '#catalogue/decisions/list.ts';
+import { decisionsQuery } from '#catalogue/decisions/options.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
 import { writeDataset } from '#exports/dataset/dataset.ts';
 import { lexicons } from '#extractors/languages/languages.ts';
 import { bookOf, meetingPage } from '#fixtures/transcribed/book.ts';
@@ -14,6 +17,7 @@ import { head, margin, pageFile, region } from '../pipeline/transcriptions/page-
 import { byModel, importedStore } from '../pipeline/transcriptions/stored-book.ts';
 import { withBoundary } from '../protected.ts';
 import { toolFolder } from '../servers/program.ts';
+import { ask, jsonIn } from './dataset/reader.ts';
 import { emptyFolder, exported, newCatalogue, removeFolders, selection } from './exporting.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 
@@ -31,9 +35,9 @@ const records = [
 ];
 const store = await storeOf(records);
 
-async function datasetFolder(): Promise<string> {
+async function datasetFolder(catalogue = newCatalogue()): Promise<string> {
   const [out, { protect }, { signal }] = [emptyFolder(), withBoundary(store), new AbortController()];
-  await writeDataset({ store, protect, catalogue: newCatalogue(), selection, out, signal });
+  await writeDataset({ store, protect, catalogue, selection, out, signal });
   return out;
 }
 
@@ -44,6 +48,36 @@ it.each(['csv', 'json'])('frictionless accepts the data package of %s', async (f
   expect([report, ...report.tasks].flatMap(({ errors }) => errors)).toEqual([]);
   expect(report.valid).toBe(true);
   expect(report.tasks.length).toBeGreaterThan(10);
+});
+
+it('DuckDB, pandas, Polars and Frictionless read every table, and count the decisions of the list', async () => {
+  const catalogue = newCatalogue();
+  const folder = await datasetFolder(catalogue);
+  const script = `
+import json, os, frictionless, pandas, polars
+package = frictionless.Package('datapackage.json')
+rows = lambda name: sum(len(one.read_rows()) for one in package.resources if one.path.startswith(f'tables/{name}/'))
+print(json.dumps({name: [len(pandas.read_parquet(f'tables/{name}')), len(polars.read_parquet(f'tables/{name}/')), rows(name)]
+    for name in os.listdir('tables')}))`;
+  const counted = JSON.parse(execFileSync(program('python'), ['-c', script], { cwd: folder, encoding: 'utf8' }));
+  for (const [name, count] of Object.entries(jsonIn(folder, 'datapackage.json').minutebook.counts)) {
+    if (name === 'papers') continue;
+    const [[inDuckDb] = []] = await ask(folder, `SELECT count(*)::INTEGER FROM 'tables/${name}/*.parquet'`);
+    expect([inDuckDb, ...counted[name]], name).toEqual(Array(4).fill(count));
+  }
+  const { total } = await requireSnapshot(catalogue, false, (db) => listDecisions(db, decisionsQuery.parse({})));
+  expect(total).toBeGreaterThan(50);
+  expect(counted.decisions).toEqual([total, total, total]);
+});
+
+it('frictionless finds a row that breaks the Table Schema of a dataset', async () => {
+  const folder = await datasetFolder();
+  const script = `
+import frictionless, polars
+file = 'tables/amounts/1-of-1.parquet'
+polars.read_parquet(file).with_columns(value=polars.lit('much')).write_parquet(file)
+print(*{code for [code] in frictionless.Package('datapackage.json').get_resource('tables-amounts-1-of-1').validate().flatten(['type'])})`;
+  expect(execFileSync(program('python'), ['-c', script], { cwd: folder, encoding: 'utf8' }).trim()).toBe('type-error');
 });
 
 it("Python's jsonschema accepts the published schemas, the golden records and a profile", () => {

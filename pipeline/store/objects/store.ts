@@ -30,6 +30,8 @@ export interface Store {
   readonly place: string;
   /** Tells apart the stores that have the same `place` on different servers, whatever address leads to them. */
   identity?(): Promise<string | null>;
+  /** That identity when it was opened, or else the server's host. */
+  readonly instance?: string;
   /**
    * Writes the object whole and for good, or leaves the one that is there.
    * Of several writers at once, in one process or many, exactly one gets `written`.

@@ -6,7 +6,7 @@ import { afterAll, expect, it } from 'vitest';
 import { openDatasetFolder } from '#exports/dataset/folder.ts';
 import { announce } from '#exports/dataset/package.ts';
 import { synchronise } from '#exports/output/sync.ts';
-import type { Store } from '#pipeline/store/objects/store.ts';
+import { openMemoryStore } from '#pipeline/store/objects/memory.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { entriesIn, follower, inFolder } from './reader.ts';
@@ -19,6 +19,8 @@ const [one, two, three] = ['1', '2', '3'].map((digit) => `meetings/${digit.repea
   string,
 ];
 
+const store = openMemoryStore();
+
 function make(content: string): Buffer {
   if (content === 'invalid') throw new MinutebookError('internal', 'It is invalid.');
   return Buffer.from(content);
@@ -26,7 +28,7 @@ function make(content: string): Buffer {
 
 /** Returns its steps. With `failAt`, that step fails, as if the process had been killed before it. */
 async function write(folder: string, contents: Record<string, string>, failAt = -1): Promise<string[]> {
-  const real = openDatasetFolder({ place: path.join(folder, '../no-store') } as Store, folder);
+  const real = openDatasetFolder(store, folder);
   const steps: string[] = [];
   const step = async (name: string) => {
     if (failAt >= 0 && steps.length >= failAt) throw new Error('killed');
@@ -54,6 +56,7 @@ async function write(folder: string, contents: Record<string, string>, failAt = 
         },
       },
     ],
+    interim: { name: 'datapackage.json', content: () => Buffer.from('incomplete') },
     describe: () => ({ holds: 'dataset', public: true, onlyCleared: false, lastChange }),
     signal: new AbortController().signal,
   });
@@ -65,12 +68,13 @@ const [before, after] = [
   { [two]: 'changed', [three]: 'c' },
 ];
 
-it('deletes first, writes only what differs, and describes it last', async () => {
+it('warns, deletes first, writes only what differs, and describes it last', async () => {
   const folder = emptyFolder();
   await write(folder, before);
   expect(await write(folder, before)).toEqual([]);
   expect(await write(folder, after)).toEqual([
     'notes',
+    'put datapackage.json',
     `remove ${one}`,
     `put ${three}`,
     `put ${two}`,
@@ -80,12 +84,14 @@ it('deletes first, writes only what differs, and describes it last', async () =>
   ]);
 });
 
-it.each([0, 1, 2, 3, 4, 5, 6])('leads a follower to the same files after a crash at step %i', async (failAt) => {
+it.each([0, 1, 2, 3, 4, 5, 6, 7])('leads a follower to the same files after a crash at step %i', async (failAt) => {
   for (const next of [before, after]) {
     const folder = emptyFolder();
     const catchUp = follower(inFolder(folder));
     await write(folder, before);
     await expect(write(folder, after, failAt)).rejects.toThrow('killed');
+    const isChanging = failAt >= 2 && failAt <= 6;
+    expect(fs.readFileSync(path.join(folder, 'datapackage.json'), 'utf8') === 'incomplete').toBe(isChanging);
     await catchUp();
     await write(folder, next);
     expect([...entriesIn(folder).keys()].sort()).toEqual(Object.keys(next));
@@ -104,4 +110,20 @@ it('takes away a file that cannot be made, and writes the others before it fails
   await expect(write(folder, { ...after, [two]: 'invalid' })).rejects.toThrow('It is invalid.');
   expect([...entriesIn(folder).keys()]).toEqual([three]);
   expect(await catchUp()).toEqual(entriesIn(folder));
+});
+
+it('deletes what is withdrawn even if nothing can be written', async () => {
+  const folder = emptyFolder();
+  await write(folder, before);
+  const real = openDatasetFolder(store, folder);
+  const failing = synchronise({
+    destination: { ...real, put: () => Promise.reject(new Error('full')) },
+    earlier: await real.readNotes(),
+    files: [{ name: 'datapackage.json', content: () => Buffer.from('2') }],
+    interim: { name: 'datapackage.json', content: () => Buffer.from('incomplete') },
+    describe: () => ({ holds: 'dataset', public: true, onlyCleared: false }),
+    signal: new AbortController().signal,
+  });
+  await expect(failing).rejects.toThrow('full');
+  expect(entriesIn(folder).size).toBe(0);
 });

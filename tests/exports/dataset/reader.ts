@@ -62,7 +62,8 @@ export const meetingsIn = (folder: string) => namesIn(folder, 'meetings/*').map(
 /** Checks each file against its schema and the package, and that the JSON, the tables and the package count alike. */
 export async function countsIn(folder: string): Promise<{ meetings: number; decisions: number }> {
   const { minutebook, resources } = jsonIn(folder, 'datapackage.json');
-  const files = namesIn(folder, '{meetings,papers,schemas,tables}/*').sort();
+  expect(minutebook.complete).toBe(true);
+  const files = namesIn(folder, '{meetings,papers,schemas,tables}/**/*.*').sort();
   expect(resources.map((each: { path: string; hash: string }) => [each.path, each.hash])).toEqual(
     files.map((name) => [name, `sha256:${hash('sha256', fs.readFileSync(path.join(folder, name)))}`]),
   );
@@ -73,10 +74,18 @@ export async function countsIn(folder: string): Promise<{ meetings: number; deci
   }
   const count = async (from: string) => Number((await ask(folder, `SELECT count(*) FROM ${from}`))[0]?.[0]);
   const { meetings, decisions } = minutebook.counts;
-  expect(await count("'tables/decisions-*.parquet'")).toBe(decisions);
-  expect(await count("'tables/meetings-*.parquet' WHERE part = 1")).toBe(meetings);
+  expect(await count("'tables/decisions/*.parquet'")).toBe(decisions);
+  expect(await count("'tables/meetings/*.parquet'")).toBe(meetings);
   if (meetings > 0) {
     expect(await count("'meetings/*.json'")).toBe(meetings);
+    const inFiles = meetingsIn(folder).flatMap(({ id, items }) =>
+      items.flatMap((item: { id: string; decisions: { id: string }[] }) =>
+        item.decisions.map((decision) => [id, item.id, decision.id]),
+      ),
+    );
+    expect((await ask(folder, "SELECT meeting, item, id FROM 'tables/decisions/*.parquet'")).sort()).toEqual(
+      inFiles.sort(),
+    );
     expect(
       await count("(SELECT unnest(item.decisions) FROM (SELECT unnest(items) AS item FROM 'meetings/*.json'))"),
     ).toBe(decisions);
@@ -89,7 +98,7 @@ export async function textIn(folder: string): Promise<string> {
   const plain = namesIn(folder, '{,.minutebook/,*/}*json').map((name) =>
     fs.readFileSync(path.join(folder, name), 'utf8'),
   );
-  const tables = namesIn(folder, 'tables/*').map((name) => `SELECT to_json(t) FROM '${name}' t`);
+  const tables = namesIn(folder, 'tables/**/*.parquet').map((name) => `SELECT to_json(t) FROM '${name}' t`);
   return [...plain, ...(await ask(folder, tables.join(' UNION ALL ')))].join('\n');
 }
 
