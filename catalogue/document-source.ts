@@ -3,10 +3,13 @@
 import { hash } from 'node:crypto';
 import { asAnswered, isUncheckedDocument } from '#extractors/privacy/closures/unchecked.ts';
 import { linesOutsideItems } from '#extractors/privacy/publication/outside-lines.ts';
+import type { EntryState } from '#pipeline/public/missing.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { readOtherNames } from '#pipeline/store/originals/other-names.ts';
+import { recordHash } from '#pipeline/store/records/content-hash.ts';
 import { readFailure, readRecord, readText } from '#pipeline/store/records/repository.ts';
+import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { cappedExtraction } from '#schemas/contradictory-votes.ts';
@@ -31,6 +34,8 @@ export interface SourcedRows extends DocumentRows {
   readonly isDateMasked?: boolean | undefined;
   /** The name of its file, which a public view may lack. */
   readonly storedName?: string | undefined;
+  /** What an output has of it. Omitted if its record is damaged. */
+  readonly entry?: EntryState & { readonly digest?: string };
 }
 
 /** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`.
@@ -46,8 +51,12 @@ export async function rowsOf(
   const failure = isPublic ? null : await readFailure(store, inputs.failure);
   const failures = failure === null ? [] : [failureRow(failure, inputs.failure?.version ?? '')];
   const answered = { publication_answer: inputs.answer ?? null };
-  if (inputs.record === null)
-    return { ...noRows, documents: [{ ...unreadRow(inputs.id, inputs.originalSize, failure), ...answered }], failures };
+  if (inputs.record === null) {
+    const isLost = publicStore ? publicStore.checked[inputs.id]?.hold === 'damaged' : inputs.damage.length > 0;
+    const documents = [{ ...unreadRow(inputs.id, inputs.originalSize, failure), ...answered }];
+    const absence = inputs.failure ? 'failed' : 'unread';
+    return { ...noRows, documents, failures, entry: { absence: isLost ? 'damaged' : absence } };
+  }
   const loaded = await orCorruption(readRecord(store, inputs.record));
   if (loaded === null) return damagedRows(inputs, 'The record was deleted during the catalogue update.');
   if (loaded instanceof Error) return damagedRows(inputs, isPublic ? 'Details are withheld.' : loaded.message);
@@ -57,11 +66,13 @@ export async function rowsOf(
     record: own,
     passages,
     isDateMasked,
+    state = { items: loaded.record.items.length },
+    digest = loaded.contentHash(),
   } = isPublic ? await publicParts(publicStore, loaded.record, version, onlyCleared) : allParts(loaded.record, text);
   if (own === null) {
     // The version that counts is public, or is counted as withheld itself.
     const withheld = publicStore?.checked[inputs.id]?.successor === undefined ? 1 : 0;
-    return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld }] };
+    return { ...noRows, documents: [{ ...unreadRow(inputs.id, 0, null), withheld }], entry: state };
   }
   const record = shownAs(own, kind);
   // The hash of the full record would let a reader confirm guesses at masked text.
@@ -83,7 +94,8 @@ export async function rowsOf(
   }));
   const otherNames = await readOtherNames(store, inputs.nameKeys);
   const storedName = isPublic ? loaded.record.file.name : undefined;
-  return { ...rows, documents, issues, passages, failures, record, own, text, otherNames, isDateMasked, storedName };
+  const tables = { ...rows, documents, issues, passages, failures };
+  return { ...tables, record, own, text, otherNames, isDateMasked, storedName, entry: { ...state, digest } };
 }
 
 async function staysWithheld(store: Store, record: MinutesRecord): Promise<0 | 1> {
@@ -102,6 +114,8 @@ interface Parts {
   readonly record: MinutesRecord | null;
   readonly passages: readonly PassageRow[];
   readonly isDateMasked?: boolean;
+  readonly state?: EntryState;
+  readonly digest?: string;
 }
 
 export function allParts(stored: MinutesRecord, text: string | null): Parts {
@@ -118,11 +132,14 @@ async function publicParts(
   version: string,
   onlyCleared: boolean,
 ): Promise<Parts> {
-  const { readPublicView } = await import('#pipeline/public/view.ts');
-  const { publicDocumentOf } = await import('#pipeline/public/document.ts');
-  const view = await readPublicView(store, record, version, { clearance: onlyCleared ? 'required' : undefined });
-  const { text = null, outside = [] } = publicDocumentOf(record, view, view.fullText()) ?? {};
+  const { readPublicEntry } = await import('#pipeline/public/entry.ts');
+  const { state, document, view } = await readPublicEntry(store, record, version, onlyCleared);
+  const { text = null, outside = [] } = document ?? {};
+  // A mask on a page's image changes only the inputs.
+  const shown = [view.record && recordHash(view.record), text, view.withheld, inputsOfVersion(version)];
   return {
+    state,
+    digest: hash('sha256', JSON.stringify(shown)),
     record: view.record,
     passages: text === null ? [] : passageRows(record, text, outside),
     isDateMasked: view.record !== null && masksDate(record, view.record, view.fullText()),

@@ -63,8 +63,10 @@ export async function inventoryOf(
 export const isSettled = (fingerprint: string): boolean => fingerprint !== '' && !fingerprint.includes('unsettled');
 
 /** Ends the fingerprint in a public catalogue: what the privacy check has found. */
-const viewKey = ({ version, hold, answer, isStale, isTakenDown, successor }: Partial<CheckedDocument> = {}): string =>
-  ` ${JSON.stringify([version, hold, answer, isStale, isTakenDown, !!successor])}`;
+function viewKey(document: Partial<CheckedDocument> = {}): string {
+  const { version, hold, answer, isStale, isTakenDown, isUnordered, successor, sharedParts } = document;
+  return ` ${JSON.stringify([version, hold, answer, isStale, isTakenDown, isUnordered, !!successor, sharedParts])}`;
+}
 
 const fingerprintsIn = (db: DatabaseSync): Map<string, string> =>
   new Map(

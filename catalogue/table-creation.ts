@@ -29,7 +29,7 @@ import { versionDefinitions } from './versions/tables.ts';
 const metadataTables = [
   'CREATE TABLE catalogue_info (key TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT',
   'CREATE TABLE column_notes (place TEXT NOT NULL, "column" TEXT NOT NULL, note TEXT NOT NULL, PRIMARY KEY (place, "column")) STRICT',
-  'CREATE TABLE document_inputs (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE, fingerprint TEXT NOT NULL) STRICT',
+  'CREATE TABLE document_inputs (document TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE, fingerprint TEXT NOT NULL, entry TEXT NOT NULL) STRICT',
 ];
 
 /** Creates all tables and views. Call `addIndices` after the rows are inserted. */

@@ -119,7 +119,7 @@ async function replaceDocuments(
 /** Writes all rows of one document. Duplicate ids fail that document only. */
 function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, rows: SourcedRows) => void {
   const inserts = new Map<string, Insert>(recordTables.map((table) => [table.name, insertInto(db, table)]));
-  const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?)');
+  const fingerprint = db.prepare('INSERT INTO document_inputs VALUES (?, ?, ?)');
   const writeKindEvidence = kindEvidenceWriter(db);
   const writePoorPages = poorPageWriter(db);
   const writeUngraded = ungradedWriter(db);
@@ -131,12 +131,16 @@ function documentWriter(db: DatabaseSync, index: SearchIndex): (inputs: Inputs, 
   const writeOutsideSums = outsideSumWriter(db);
   const writePrompts = promptWriter(db);
   const writeFilterText = filterTextWriter(db);
-  return (inputs, { record, own, text, otherNames = [], isDateMasked, storedName, ...found }) => {
+  return (inputs, { record, own, text, otherNames = [], isDateMasked, storedName, entry, ...found }) => {
     const rows = hasRepeatedIds(found) ? damagedRows(inputs, 'The stored record uses one id for two entries.') : found;
     for (const { name } of recordTables) inserts.get(name)?.(rows[name]);
     // A repair may leave key and size unchanged, so a damaged record is read again by every update.
     const isDamaged = found.failures.some(({ stage }) => stage === 'catalogue');
-    fingerprint.run(inputs.id, isDamaged ? '' : inputs.fingerprint);
+    fingerprint.run(
+      inputs.id,
+      isDamaged ? '' : inputs.fingerprint,
+      JSON.stringify((rows === found && entry) || { absence: 'damaged' }),
+    );
     if (record !== undefined && rows === found) {
       writeKindEvidence(own ?? record, text ?? null);
       writePoorPages(record);

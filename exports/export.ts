@@ -1,27 +1,37 @@
 // A store into an export: the documents that were asked for, in one format, in a folder that is whole or not there.
 
 import { requireSnapshot } from '#catalogue/live/snapshot.ts';
-import { type LeftOutCounts, withOmission } from '#pipeline/public/left-out.ts';
 import type { Protect } from '#pipeline/public/protected-store.ts';
-import { lackingIn } from '#pipeline/public/unanswered.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
 import { isPaperKind } from '#schemas/papers.ts';
 import { openChangeFeed } from './changes/feed.ts';
-import type { ExportFormat, ExportSettings, ExportWriter, FormatTraits, Shown } from './format.ts';
+import { factDigests } from './dataset/facts.ts';
+import { heldAt, saveCursor } from './entries/cursors.ts';
+import { type Digests, differences, digestsOf, goneItems } from './entries/digests.ts';
+import { type Entries, type Entry, readEntries } from './entries/entries.ts';
+import type { ExportFormat, ExportSettings, FormatTraits } from './format.ts';
 import { openOutFolder } from './output/out-folder.ts';
 import { openWithheldList } from './output/withheld-list.ts';
 import { readPassages } from './passages/read.ts';
 import { passageWriter } from './passages/writer.ts';
-import { type Placement, readPlacements } from './search/placements.ts';
-import { exportCatalogue } from './selection/catalogue.ts';
-import { readRepairedDates, withDate } from './selection/dates.ts';
-import { differencesSince, digestsOf, saveDigests } from './selection/digests.ts';
-import { documentsOf, type Selection, type Step } from './selection/documents.ts';
-import { isFiltered, matchesInCatalogue } from './selection/filter.ts';
-import { kindSettler } from './selection/kinds.ts';
+import { type Placements, readPlacements } from './search/placements.ts';
+import { withDate } from './selection/dates.ts';
+import type { Filter } from './selection/filter.ts';
 import type { ExportSummary } from './summary.ts';
+
+export interface Selection {
+  readonly filter: Filter;
+  /** Only what anyone may read. */
+  readonly onlyPublic: boolean;
+  /** Only documents that are cleared for publication. */
+  readonly onlyCleared?: boolean;
+  /** The cursor of an earlier export; null for all documents. */
+  readonly since: string | null;
+  /** Passages instead of items. */
+  readonly passages?: boolean | undefined;
+}
 
 export interface ExportOrder {
   readonly store: Store;
@@ -35,8 +45,14 @@ export interface ExportOrder {
   /** Folder for the files. */
   readonly out: string;
   readonly signal: AbortSignal;
-  /** Called after each document that was looked at. */
-  onDocument(): void;
+  /** An update replaces files that a reader may have loaded, so their cursor must say nothing of what the reader has. */
+  readonly isRepeated?: boolean | undefined;
+  /** Called before any document is read. It may refuse. */
+  readonly onListed?: ((entries: Entries) => Promise<void>) | undefined;
+  /** Called when nothing speaks against the place any more, and before its first file is written. */
+  readonly beforeWrite?: (() => Promise<unknown>) | undefined;
+  /** Announces so many documents, and returns a function to call after each. */
+  readonly startProgress?: ((total: number) => () => void) | undefined;
   /** See `onStale` of `openChangeFeed`. */
   readonly onStaleFeed?: () => void;
 }
@@ -49,89 +65,105 @@ export type { ExportSummary };
  */
 export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
   const { store, format, selection, signal } = order;
+  const { filter, since, onlyCleared = false } = selection;
   checkSelection(format, selection);
   const publicStore = selection.onlyPublic ? await order.protect() : undefined;
-  // Taken first: what changes while the export runs is in the next one again, so nothing is missed.
-  const head = await openChangeFeed(store, order.onStaleFeed).head(publicStore);
-  const onlyCleared = selection.onlyCleared === true;
   const folder = await openOutFolder(order.out, { public: selection.onlyPublic, onlyCleared });
   try {
-    const catalogue = exportCatalogue({ ...order, publicStore, onlyCleared });
-    const catalogued = isFiltered(selection.filter) ? await matchesIn(await catalogue.update(), selection) : undefined;
-    const settings = { ...order.settings, publicStore, catalogue: catalogue.update };
+    const isSearchFeed = selection.passages || format.isSearchFeed;
+    const leavesOut = order.settings.allVersions ? undefined : isSearchFeed ? 'versions' : format.leavesOut;
+    const entries = await readEntries({ ...order, publicStore, onlyCleared, filter, leavesOut });
+    await order.onListed?.(entries);
+    const head = await openChangeFeed(store, order.onStaleFeed).head(publicStore);
+    const settings = { ...order.settings, publicStore, catalogue: entries.file };
     const target = selection.passages ? await format.openPassages?.(folder, settings) : undefined;
     const writer = target
-      ? passageWriter(target, (shown) => readPassages(store, publicStore, shown))
+      ? passageWriter(target, (shown) => readPassages(store, shown))
       : await format.open(folder, settings, store, signal);
-    const withKind = kindSettler(catalogue.update, publicStore);
-    const isSearchFeed = selection.passages || format.isSearchFeed;
-    const file = format.refuses?.since ? undefined : await catalogue.update();
-    const placements = file === undefined ? undefined : await readPlacements(file, publicStore, settings);
-    const tables = file !== undefined && format.isTabular ? { file, isPublic: !!publicStore } : undefined;
-    const digests = placements && (await digestsOf(placements, tables));
-    const dates = format.hasSettledDates && (await readRepairedDates(await catalogue.update(), !!publicStore));
-    const settled = async (shown: Shown): Promise<Shown> => {
-      const record = withDate(await withKind(shown.record), dates?.get(shown.record.id));
-      const isLinked = isSearchFeed || (format.hasEachMeetingOnce && !isPaperKind(record.documentKind));
-      return { ...shown, record, linked: isLinked ? placements?.get(record.id)?.meeting : undefined };
-    };
-    const { allVersions } = settings;
-    const checked = {
-      ...selection,
-      publicStore,
-      catalogued,
-      placements,
-      isSuperseded: ({ kind, successor, meeting }: Placement): boolean => {
-        if (allVersions) return false;
-        if (isSearchFeed) return !!successor;
-        return !!format.hasEachMeetingOnce && (!!successor || (!!meeting.superseded && !isPaperKind(kind)));
-      },
-      differences: digests && selection.since ? await differencesSince(store, selection.since, digests) : undefined,
-    };
-    const counts = { documents: 0, items: 0, removed: 0, passed: 0 };
+    const placements = format.refuses?.since ? undefined : await readPlacements(entries.file, publicStore, settings);
+    const linked = placements && (await linkedValues(format, entries, placements, selection));
+    const digests = (): Digests => digestsOf(entries.shown(), (id) => linked?.(id));
+    const before = since === null ? null : await heldAt(store, since, head, digests());
+    const due = before ? differences(before, digests()) : [...entries.all.keys()];
+    const advance = order.startProgress?.(due.length);
+    const counts = { documents: 0, items: 0, removed: 0 };
     const withheld = openWithheldList(folder);
-    let [uncleared, outdated, damaged, superseded] = [0, 0, 0, 0];
-    let leftOut: LeftOutCounts = {};
-    for await (const step of documentsOf(store, checked)) {
+    for (const id of due) {
       signal.throwIfAborted();
-      const shown = step.shown && !format.isVerbatim && (await settled(step.shown));
-      await take(writer, shown ? { ...step, shown } : step, counts);
-      await withheld.add(step.withheld ?? []);
-      leftOut = withOmission(leftOut, step.omission);
-      if (step.uncleared) uncleared += 1;
-      if (step.superseded && !isSearchFeed) superseded += 1;
-      if (step.withheld?.[0]?.outdated) outdated += 1;
-      if (step.withheld?.[0]?.damaged) damaged += 1;
-      order.onDocument();
+      const entry = entries.all.get(id);
+      const reading = entry && isWorthReading(entry) ? await entries.read(entry) : undefined;
+      await withheld.add(reading?.withheld ?? []);
+      const content = entry?.absence ? undefined : reading?.content;
+      const record = content?.record ?? null;
+      const items = goneItems([before?.get(id)?.items, record ? entry?.items : 0], record?.items);
+      if (before && (record === null || items.length > 0)) {
+        counts.removed += 1;
+        await writer.remove({ document: id, items, whole: record === null });
+      }
+      if (entry && content && record) {
+        counts.documents += 1;
+        counts.items += record.items.length;
+        const isLinked = isSearchFeed || !isPaperKind(record.documentKind);
+        await writer.add({
+          ...content,
+          record: withDate(record, (format.describesMeetings && entry.date) || undefined),
+          isIncremental: before !== null,
+          withheldItems: entry.withheldItems ?? 0,
+          linked: isLinked ? placements?.get(id)?.meeting : undefined,
+        });
+      }
+      advance?.();
     }
-    await writer.finish(catalogue.update);
+    await writer.finish();
     const withheldCount = await withheld.finish();
-    const { filter, since } = selection;
-    // The reader of an incremental export also lacks those that have not changed.
-    const unanswered = publicStore && since !== null ? lackingIn(publicStore.checked).unanswered : 0;
-    if (publicStore) damaged = Math.max(damaged, lackingIn(publicStore.checked).damaged);
+    // A bag has the files that could not be read, too.
+    const { lacking, undecided, ...leftOut } = format.isVerbatim ? { missing: [] } : entries.summary();
+    const absent = (reason: string): number => [...entries.all.values()].filter((one) => one.absence === reason).length;
     const counted = {
       format: format.name,
       public: selection.onlyPublic,
       filter,
       since,
-      cursor: digests ? await saveDigests(store, head, digests) : head,
+      cursor: placements && !order.isRepeated ? await saveCursor(store, head, digests()) : head,
       ...counts,
+      passed: absent('filtered'),
       ...leftOut,
-      ...(unanswered > 0 && { unanswered }),
-      ...(superseded > 0 && { superseded }),
-      ...(outdated > 0 && { outdated }),
-      ...(damaged > 0 && { damaged }),
-      ...(selection.onlyPublic && { withheld: withheldCount, onlyCleared, uncleared }),
+      ...(!publicStore && !isSearchFeed && absent('superseded') > 0 && { superseded: absent('superseded') }),
+      ...(publicStore && { withheld: withheldCount }),
     };
     const summary = (await writer.seal?.(counted)) ?? counted;
+    await order.beforeWrite?.();
     await folder.commit(summary);
-    return summary;
+    return { ...summary, ...(lacking && { lacking }), ...(undecided && { undecided }) };
   } catch (error) {
     await folder.discard();
     if (signal.aborted) throw error;
     throw outputFault(error, `Writing ${order.out}`);
   }
+}
+
+/** One that is withheld as a whole is read for its line in `withheld.ndjson`. */
+const isWorthReading = ({ absence, version }: Entry): boolean =>
+  !absence || (!!version && ['closed', 'listed-closed', 'held', 'unchecked', 'outdated', 'damaged'].includes(absence));
+
+/** Gives all that the format takes from the catalogue for a document. */
+async function linkedValues(
+  { isTabular, describesMeetings }: ExportFormat,
+  { file, all }: Entries,
+  placements: Placements,
+  { onlyPublic }: Selection,
+): Promise<(id: string) => unknown> {
+  const facts = isTabular ? await requireSnapshot(file, onlyPublic, factDigests) : undefined;
+  const own = (id: string): unknown => [all.get(id)?.digest, placements.get(id)?.meeting, facts?.get(id)];
+  if (!describesMeetings) return own;
+  // A meeting has its extracts and their papers.
+  const pairs = [...placements].flatMap(([id, { sources }]) => sources.map((source) => ({ id, source })));
+  const attached = Map.groupBy(pairs, ({ source }) => source);
+  const withAttached = (id: string): string[] => [id, ...(attached.get(id) ?? []).map((each) => each.id)];
+  return (id) => {
+    const parts = [...withAttached(id), ...(placements.get(id)?.sources ?? [])];
+    return [...new Set(parts.flatMap(withAttached))].map(own);
+  };
 }
 
 /** Throws `bad_args` if the format refuses the selection. */
@@ -143,29 +175,4 @@ export function checkSelection(
     throw new MinutebookError('bad_args', 'Passages need the format ndjson, opensearch, meilisearch or typesense.');
   if (onlyPublic && refuses?.public) throw new MinutebookError('bad_args', refuses.public);
   if (since !== null && refuses?.since) throw new MinutebookError('bad_args', refuses.since);
-}
-
-async function matchesIn(file: string, { filter, onlyPublic }: Selection): Promise<ReadonlyMap<string, boolean>> {
-  return requireSnapshot(file, onlyPublic, (db) => matchesInCatalogue(db, filter));
-}
-
-interface Counts {
-  documents: number;
-  items: number;
-  removed: number;
-  passed: number;
-}
-
-async function take(writer: ExportWriter, step: Step, counts: Counts): Promise<void> {
-  if (step.passed) counts.passed += 1;
-  if (step.gone) {
-    counts.removed += 1;
-    await writer.remove(step.gone);
-  }
-  if (step.shown) {
-    const { record, changed } = step.shown;
-    counts.documents += 1;
-    counts.items += changed === null ? record.items.length : record.items.filter(({ id }) => changed.has(id)).length;
-    await writer.add(step.shown);
-  }
 }

@@ -2,7 +2,7 @@
 
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import type { MinutesRecord } from '#schemas/record.ts';
+import type { Content } from './entries/entries.ts';
 import type { OutFolder } from './output/out-folder.ts';
 import type { PassageDocument } from './passages/passage-document.ts';
 import type { Replacement } from './passages/replacements.ts';
@@ -11,15 +11,12 @@ import type { SiteAddress } from './search/site-links.ts';
 import type { ExportSummary } from './summary.ts';
 
 /** A document that is to be written. */
-export interface Shown {
-  readonly record: MinutesRecord;
-  /** Of the record in the store. */
-  readonly version: string;
-  /** Ids of the items that are new or have changed, null for all: formats of whole documents need not look. */
-  readonly changed: ReadonlySet<string> | null;
+export interface Shown extends Content {
+  /** It takes the place of what an earlier export had of it. */
+  readonly isIncremental: boolean;
   /** The number of items that the public view leaves out. */
   readonly withheldItems: number;
-  /** Set in a search feed, and for an extract in NDJSON. */
+  /** Where the catalogue places it. A paper has that only in a search feed. */
   readonly linked?: FeedMeeting | undefined;
 }
 
@@ -36,8 +33,8 @@ export interface ExportWriter {
   add(shown: Shown): Promise<void>;
   /** Only called for what changed since a cursor; never for a whole export. */
   remove(gone: Gone): Promise<void>;
-  /** Writes what is left; the folder is complete then. `catalogue` updates the one to select from, and gives its file. */
-  finish(catalogue: () => Promise<string>): Promise<void>;
+  /** Writes what is left; the folder is complete then. */
+  finish(): Promise<void>;
   /** Called last, by a format that adds to the summary or needs its checksum. Returns what `export.json` will hold. */
   seal?(summary: ExportSummary): Promise<ExportSummary>;
 }
@@ -62,8 +59,6 @@ export interface ExportSettings extends SiteAddress {
   readonly allVersions?: boolean | undefined;
   /** `exportStore` sets it if the records are public views. */
   readonly publicStore?: ProtectedStore | undefined;
-  /** `exportStore` sets it. It updates the catalogue to select from, and gives its file. */
-  readonly catalogue?: () => Promise<string>;
   /** Set by OParl: for some documents, the id of their meeting. */
   readonly meetingIds?: ReadonlyMap<string, string>;
   /** Receives a message for each document that cannot be written as asked. */
@@ -72,26 +67,29 @@ export interface ExportSettings extends SiteAddress {
   readonly bagInfo?: readonly (readonly [label: string, value: string])[] | undefined;
 }
 
+export interface WriterSettings extends ExportSettings {
+  /** The file of the catalogue of its audience. */
+  readonly catalogue: string;
+}
+
 export interface ExportFormat {
   readonly name: string;
   /** One line for people. */
   readonly summary: string;
-  /** It is made for publishing, so it shows only what is public unless the user says otherwise. */
-  readonly publicByDefault: boolean;
   readonly isSearchFeed?: true;
   /** It holds the rows of the catalogue. */
   readonly isTabular?: true;
-  /** It hands on the documents as they are stored, so a paper keeps all that its record has. */
+  /** It hands on the files as they are stored, also those without a record. */
   readonly isVerbatim?: true;
-  /** It describes meetings, and not records, so it has the catalogue's dates. */
-  readonly hasSettledDates?: true;
-  /** It holds records, but like the tables only those that count. An extract gets `linked`. */
-  readonly hasEachMeetingOnce?: true;
+  /** It describes meetings, and not records, so it has the catalogue's dates, and a meeting changes with its papers. */
+  readonly describesMeetings?: true;
+  /** It has each meeting once. */
+  readonly leavesOut?: 'copies';
   /** Error messages for the selections that the format does not support. */
   readonly refuses?: { readonly public?: string; readonly since?: string };
-  open(folder: OutFolder, settings: ExportSettings, store: Store, signal: AbortSignal): Promise<ExportWriter>;
+  open(folder: OutFolder, settings: WriterSettings, store: Store, signal: AbortSignal): Promise<ExportWriter>;
   /** Set if the format can hold passages instead of items. */
-  readonly openPassages?: (folder: OutFolder, settings: ExportSettings) => Promise<PassageTarget>;
+  readonly openPassages?: (folder: OutFolder, settings: WriterSettings) => Promise<PassageTarget>;
 }
 
 export type FormatTraits = Omit<ExportFormat, 'open'>;

@@ -35,7 +35,6 @@ export const exportFormats: readonly ExportFormat[] = [
 const datasetFormat: FormatTraits = {
   name: 'json',
   summary: 'the dataset: a JSON file for each meeting, with schemas, tables and changes; `update` keeps it current',
-  publicByDefault: true,
   refuses: { since: 'A dataset is updated in place, and its changes/ says what is new. Leave out --since.' },
 };
 

@@ -1,10 +1,20 @@
 // The content of `export.json`.
 
 import type { Filter } from '#catalogue/filter.ts';
-import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
+import type { LackingDocument, LeftOutCounts } from '#pipeline/public/missing.ts';
+
+/** What an output lacks or risks, whether or not that has changed since its last run. */
+export interface EntriesSummary extends LeftOutCounts {
+  readonly onlyCleared?: boolean;
+  /** Documents of a public output that are not cleared for publication. With `onlyCleared` they are left out. */
+  readonly uncleared?: number;
+  /** The ids of its documents with words that may be a masked name. Like `lacking`, it is in no file, and omitted if empty. */
+  readonly undecided?: readonly string[] | undefined;
+  readonly lacking?: readonly LackingDocument[] | undefined;
+}
 
 /** What an export holds; it stands in its `export.json`. */
-export interface ExportSummary extends LeftOutCounts {
+export interface ExportSummary extends EntriesSummary {
   readonly format: string;
   readonly public: boolean;
   readonly filter: Filter;
@@ -16,8 +26,6 @@ export interface ExportSummary extends LeftOutCounts {
   readonly items: number;
   /** Only for a dataset. The last three count its files. */
   readonly dataset?: Readonly<Record<'meetings' | 'papers' | 'written' | 'unchanged' | 'deleted', number>>;
-  /** Only for a dataset: the ids of its documents with words that may be a masked name. Omitted if there are none. */
-  readonly undecided?: readonly string[] | undefined;
   /** Only in an export of passages. */
   readonly passages?: number;
   /** Documents of which something was taken out of the feed. */
@@ -28,13 +36,6 @@ export interface ExportSummary extends LeftOutCounts {
   readonly superseded?: number;
   /** Number of entries in `withheld.ndjson`, for a public export. */
   readonly withheld?: number;
-  readonly onlyCleared?: boolean;
-  /** Documents of a public export that are not cleared for publication. With `onlyCleared` they are left out. */
-  readonly uncleared?: number;
-  /** Documents that are withheld until they are extracted again. Omitted if there are none. */
-  readonly outdated?: number;
-  /** Documents that are withheld until their history is repaired. Omitted if there are none. */
-  readonly damaged?: number;
   /** PDFs that were copied as they are, or not written. `problems.ndjson` gives the reasons. */
   readonly unchanged?: number;
   readonly skipped?: number;

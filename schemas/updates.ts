@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { publicationAnswer } from './edits/publication-answer.ts';
 
-export const outputKind = z.enum(['dataset', 'index', 'site']);
+export const outputKind = z.enum(['dataset', 'index', 'site', 'export']);
 export type OutputKind = z.infer<typeof outputKind>;
 
 const placeKind = z.enum(['folder', 'bucket', 'address', 'subfolder', ...outputKind.options]);
@@ -54,6 +54,8 @@ export const storedPlace = z.object({
   added: z.iso.datetime(),
   /** The store that remembered it, and the machine if others may share that store but not this path. */
   home: z.object({ store: z.string(), machine: z.string().optional() }),
+  /** The drive of an output's folder, which tells one that is not connected from a folder that was deleted. */
+  device: z.number().optional(),
   /** The logo of a website that the app has built, in base64. */
   logo: z.string().optional(),
   /** Digests of what has been done: one for each file of a source, or of an output's inputs and of what it held. */
@@ -71,6 +73,7 @@ export const listedPlace = storedPlace
     formatVersion: true,
     subfolders: true,
     home: true,
+    device: true,
     logo: true,
     stamps: true,
     pending: true,
@@ -104,7 +107,7 @@ export function withMeetings(places: readonly ListedPlace[], meetings: readonly 
 
 /** What one update did with a source or an output. */
 export interface PlaceResult extends Pick<Place, 'id' | 'kind' | 'place'> {
-  readonly state: 'updated' | 'unchanged' | 'failed' | 'paused';
+  readonly state: 'updated' | 'unchanged' | 'failed' | 'paused' | 'forgotten';
   readonly count: number;
   readonly replaced?: number | undefined;
   readonly problems: readonly (Problem & { readonly isNew: boolean })[];

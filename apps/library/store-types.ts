@@ -2,7 +2,7 @@
 
 import type { PublishReport } from '#exports/site/options.ts';
 import type { ExportSummary } from '#exports/summary.ts';
-import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
+import type { LeftOutCounts } from '#pipeline/public/missing.ts';
 import type { ErrorCode } from '#schemas/failure.ts';
 
 /** Something to know about a call that has succeeded. */
@@ -34,13 +34,13 @@ export interface ExportOptions {
   readonly timeZone?: string;
   /** Each as `Label=value`. */
   readonly bagInfo?: readonly string[];
-  /** Only the public part of each record. It is the default for the dataset, search feeds, open standards and buckets. */
+  /** Only the public part of each record. It is the default. */
   readonly public?: boolean;
   /** Like `public`, and only documents that are approved for publication. */
   readonly cleared?: boolean;
   /** Also closed business and unmasked text. */
   readonly all?: boolean;
-  /** Default true: `minutebook update` repeats a dataset. */
+  /** Default true: `minutebook update` repeats a dataset or a public export. */
   readonly remember?: boolean;
 }
 
@@ -68,13 +68,13 @@ export interface PushOptions {
   readonly reset?: boolean;
 }
 
-export interface PushReport extends LeftOutCounts, Pick<PublishReport, 'unordered'> {
+export interface PushReport extends LeftOutCounts, Pick<PublishReport, 'lacking' | 'unordered'> {
   readonly index: string;
   readonly public: boolean;
   /** Documents that an index of items lacks, because they have none. `passages` covers them. */
   readonly withoutItems?: number;
   /** The ids of the documents in the index with words that may be a masked name. See `maskDoubts`. */
-  readonly undecided?: readonly string[];
+  readonly undecided?: readonly string[] | undefined;
   /** Those that were new, changed or removed, or that an edit has reached. */
   readonly documents: number;
   /** Items, or passages. */
@@ -82,9 +82,6 @@ export interface PushReport extends LeftOutCounts, Pick<PublishReport, 'unordere
   readonly deleted: number;
   /** Documents that are not approved for publication. `cleared` leaves them out. */
   readonly uncleared: number;
-  /** Documents that are withheld until they are extracted again, or repaired. */
-  readonly outdated?: number;
-  readonly damaged?: number;
   readonly cursor: string;
 }
 

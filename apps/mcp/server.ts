@@ -4,7 +4,7 @@ import { type CallToolResult, McpServer } from '@modelcontextprotocol/server';
 import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import { type Archive, openArchive } from '#operations/archive/archive.ts';
 import { guidance, toolName, tools, wrongFolderAdvice } from '#operations/tasks/citations/tools.ts';
-import { type Lacking, lackingText } from '#pipeline/public/unanswered.ts';
+import { type Lacking, lackingText } from '#pipeline/public/missing.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import { errorTable, MinutebookError } from '#pipeline/system/errors.ts';
 import { faultOf } from '#pipeline/system/faults.ts';

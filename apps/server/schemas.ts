@@ -112,6 +112,11 @@ export const batchStatus = z.strictObject({
   closed: z.boolean().describe('false while documents are still being added'),
   returned: z.array(returnedFile).optional().describe('files that had been removed, and are withheld from the public'),
   replacements: z.array(replacement).optional().describe('documents that replace others in the store'),
+  unpublished: z
+    .array(z.strictObject({ id: z.string(), name: z.string(), reason: z.string() }))
+    .readonly()
+    .optional()
+    .describe('when all are finished: the documents that no public output has'),
 });
 
 export const presigned = z.strictObject({

@@ -3,7 +3,6 @@
 // It also withholds the files of closed attachments, and masks in an original what its PDF blacks out.
 // They are saved as corrections, so they outlive the version that they came from, and a person can undo each.
 
-import { correctionLog } from '#extractors/annotators/corrections/log.ts';
 import { anchorEdits, positionOf } from '#pipeline/jobs/review/corrections/changes.ts';
 import { maskChange } from '#pipeline/jobs/review/corrections/publication.ts';
 import type { Archive } from '#pipeline/jobs/review/corrections/save.ts';
@@ -12,14 +11,12 @@ import { historyFault } from '#pipeline/public/history.ts';
 import type { CheckedDocument, Hold } from '#pipeline/public/protected-store.ts';
 import { addedCorrection, carriedCorrection, unplacedMask } from '#pipeline/stages/edits/added-corrections.ts';
 import type { LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
-import { readArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
-import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
-import type { Store } from '#pipeline/store/objects/store.ts';
+import { appendInput } from '#pipeline/store/edits/repository.ts';
 import { survivingText } from '#pipeline/store/records/quarantine.ts';
 import { documentState } from '#pipeline/store/records/repository.ts';
 import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
-import { ignoreReadOnly, orCorruption } from '#pipeline/system/system-errors.ts';
+import { ignoreReadOnly } from '#pipeline/system/system-errors.ts';
 import type { Change } from '#schemas/edits/correction.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
@@ -34,6 +31,7 @@ import { changeVersions, idsIn } from '../versions/repository.ts';
 import { arrivalOf, storedVersionsIn } from '../versions/tables.ts';
 import { carriedCorrections } from '../versions/taking-over/corrections.ts';
 import { restrictionHolds, takeOverMetadata, takeOverWithdrawal } from '../versions/taking-over/files.ts';
+import { withGivenNames } from './given-names.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
 import { neededIn, neededInPublic, sourceIds } from './needed.ts';
 import { extractsSql, pairsSql, relations } from './pairs.ts';
@@ -42,7 +40,8 @@ import { possiblePapers } from './papers/closed.ts';
 import { payeeSpellings } from './payees.ts';
 import { inheritedRedactions, readRedacted } from './redactions/masks.ts';
 import { relatedFiles } from './related-files.ts';
-import { type NameMask, spellingsIn } from './spellings.ts';
+import { readSharedParts } from './shared-parts.ts';
+import { nameMasks, spellingsIn } from './spellings.ts';
 import { withStanding } from './standing.ts';
 import { takenDownIds } from './taken-down.ts';
 import { possibleVersions } from './unreadable.ts';
@@ -85,6 +84,7 @@ export async function inheritProtection(
     const filings = readFilings(db);
     const links = readPaperLinks(db);
     const parts = readMeetingParts(db);
+    const shared = readSharedParts(db);
     for (const { id, file, version, fingerprint, path, cleared, answer, arrival } of db.prepare(documentsSql).all()) {
       const row = { file: String(file), version: textOrNull(version), fingerprint: String(fingerprint) };
       names.set(String(id), String(path));
@@ -96,6 +96,7 @@ export async function inheritProtection(
         filing: filings.get(String(id)),
         links: links.get(String(id)),
         part: parts.get(String(id)),
+        sharedParts: shared.get(String(file)),
         ...(isNamedDraft(String(path)) && { isNamedDraft: true }),
       };
       documents[String(id)] = withStanding(document, answer, !!cleared);
@@ -105,7 +106,7 @@ export async function inheritProtection(
     const extractEntries = memoised((id) =>
       extracts.all(id).map((row) => [id, { item: textOrNull(row.extract_of), isOpen: row.is_open === 1 }] as const),
     );
-    const spellings = Map.groupBy([...spellingsIn(db, masks), ...ofPayees], ({ id }) => id);
+    const spellings = Map.groupBy([...withGivenNames(db, spellingsIn(db, masks)), ...ofPayees], ({ id }) => id);
     const { closed, redacted } = relatedFiles(db);
     const agendas = minutesOfAgendas(db);
     const hasInputs = ({ id }: { id: string }): boolean =>
@@ -230,20 +231,6 @@ export async function inheritProtection(
   for (const { id } of await read(unorderedVersions))
     if (documents[id]) documents[id] = { ...documents[id], hold: 'superseded', awaits: undefined, isUnordered: true };
   return { documents, inheritances };
-}
-
-/** Within one meeting, the mask of a file asks about the other forms of the name by itself. */
-async function nameMasks(store: Store, read: ReadCatalogue): Promise<NameMask[]> {
-  const applied = (await readArchiveMasks(store)).filter((mask) => mask.applied);
-  const masks: NameMask[] = applied.map(({ id, quote }) => ({ quote, archive: id }));
-  const volumes = await read((db) => db.prepare('SELECT file_id FROM documents GROUP BY 1 HAVING count(*) > 1').all());
-  for (const file of volumes.flatMap((row) => row.file_id ?? []).map(String)) {
-    const inputs = await orCorruption(readInputs(store, file));
-    for (const { undone, inherited, changes } of inputs instanceof Error ? [] : correctionLog(inputs))
-      for (const change of undone || (inherited && !inherited.document) ? [] : changes)
-        if (change.op === 'mask' && change.everywhere && !change.archive) masks.push({ quote: change.quote, file });
-  }
-  return masks;
 }
 
 /** A record that cannot be made again lacks a stored input, which withholds it. */

@@ -1,6 +1,7 @@
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { hiddenByPeople, isClosedIn, markedAsPersonal } from './already-public.ts';
 import { inheritedClosures, isMereAgenda } from './closures.ts';
+import { inheritedDoubt } from './given-names.ts';
 import { inheritedMasks } from './masks.ts';
 import type { Meeting, Protection } from './meeting.ts';
 import { closedEntries } from './papers/agendas.ts';
@@ -39,7 +40,9 @@ export function neededIn(target: Meeting, meetings: readonly Meeting[], sources:
   const { versions, rivals, siblings, extracts, minutes, spellings, listings } = sources;
   const others = meetings.filter(({ record }) => [versions, rivals, siblings].some((ids) => ids.includes(record.id)));
   const distinct = new Map(spellings.map((spelling) => [JSON.stringify(spelling), spelling]));
-  const needed = [...distinct.values()].flatMap((spelling) => inheritedSpelling(target, spelling));
+  const needed = [...distinct.values()].flatMap((spelling) =>
+    (spelling.isGiven ? inheritedDoubt : inheritedSpelling)(target, spelling),
+  );
   const all = [target, ...others];
   for (const source of others) {
     const isVersion = versions.includes(source.record.id);

@@ -1,9 +1,15 @@
 // Extends the mask of a name to the other spellings that the catalogue links to the same person.
 import type { DatabaseSync } from 'node:sqlite';
 import { overlap } from '#extractors/annotations/spans.ts';
+import { correctionLog } from '#extractors/annotators/corrections/log.ts';
 import { matchesIn } from '#extractors/privacy/masks/matches.ts';
 import { merged } from '#extractors/privacy/masks/occurrences.ts';
+import { readArchiveMasks } from '#pipeline/store/edits/archive-masks.ts';
+import { readInputs } from '#pipeline/store/edits/repository.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { rowsOf } from '../check-up/rows.ts';
+import type { ReadCatalogue } from '../database.ts';
 import { fullness, mayStandFor, nameForm } from '../links/name-forms.ts';
 import { expandQuery } from '../search/expansion.ts';
 import { typedWords } from '../search/folding.ts';
@@ -21,6 +27,22 @@ export interface Spelling {
   readonly name: string;
   /** The id of a meeting that may have it. */
   readonly id: string;
+  /** It may have only the given name. */
+  readonly isGiven?: boolean;
+}
+
+/** Within one meeting, the mask of a file asks about the other forms of the name by itself. */
+export async function nameMasks(store: Store, read: ReadCatalogue): Promise<NameMask[]> {
+  const applied = (await readArchiveMasks(store)).filter((mask) => mask.applied);
+  const masks: NameMask[] = applied.map(({ id, quote }) => ({ quote, archive: id }));
+  const volumes = await read((db) => db.prepare('SELECT file_id FROM documents GROUP BY 1 HAVING count(*) > 1').all());
+  for (const file of volumes.flatMap((row) => row.file_id ?? []).map(String)) {
+    const inputs = await orCorruption(readInputs(store, file));
+    for (const { undone, inherited, changes } of inputs instanceof Error ? [] : correctionLog(inputs))
+      for (const change of undone || (inherited && !inherited.document) ? [] : changes)
+        if (change.op === 'mask' && change.everywhere && !change.archive) masks.push({ quote: change.quote, file });
+  }
+  return masks;
 }
 
 const mentions = [

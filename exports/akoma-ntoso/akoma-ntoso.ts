@@ -6,7 +6,6 @@ import { akomaNtosoDocument } from './minutes.ts';
 export const akomaNtoso: ExportFormat = {
   name: 'akoma-ntoso',
   summary: 'Akoma Ntoso 3.0 XML (OASIS LegalDocML), one file per document',
-  publicByDefault: true,
-  hasSettledDates: true,
+  describesMeetings: true,
   open: async (folder) => documentFiles(folder, 'xml', akomaNtosoDocument),
 };

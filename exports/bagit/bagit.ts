@@ -23,10 +23,9 @@ export const bagit: ExportFormat = {
   name: 'bagit',
   summary: 'a BagIt deposit package with originals, records, text and Dublin Core metadata',
   isVerbatim: true,
-  publicByDefault: false,
   refuses: {
     public:
-      'A bag contains the originals and their full text, so it cannot be public. Remove --public to deposit the archive, or run `minutebook publish` for a public version.',
+      'A bag contains the originals and their full text, so it cannot be public. Add --all to deposit the archive, or run `minutebook publish` for a public version.',
     since:
       'A bag cannot be made with --since, because the change feed omits failed files and some stored inputs. Export a full bag, or select meetings with --from and --until.',
   },

@@ -31,8 +31,6 @@ export interface ChangeFeed {
   withFailures(cursor: string | null, limit?: number): Promise<ChangePage<Change | FailureChange>>;
   /** All changes since a cursor, page after page. */
   eachSince(cursor: string | null): AsyncIterable<Change>;
-  /** The same after a call of `head`: it reads the journal as it is, and does not list the store. */
-  eachEntered(cursor: string): AsyncIterable<Change>;
   /**
    * The cursor behind all that the store holds now. Public output passes `publicStore` here or to `since`, so that a
    * document also counts as changed when it is held or released. Other output may pass `listing`, which spares listing the store.
@@ -65,7 +63,7 @@ export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
   ): Promise<ChangePage<Shown>> => {
     const name = await feedName(store);
     const most = Math.min(Math.max(1, limit ?? exportLimits.changesPerPage), exportLimits.mostChangesPerPage);
-    const after = numberOf(cursor, name);
+    const after = numberOf(cursor, cursorOf(name, Number.MAX_SAFE_INTEGER));
     const page = await pageAfter(store, name, after, most, view);
     if (page.more && !reader.publicStore) return page;
     // Only who has read the journal to its end needs to know what happened since it was written.
@@ -79,13 +77,6 @@ export function openChangeFeed(store: Store, onStale?: () => void): ChangeFeed {
     withFailures: (cursor, limit) =>
       read(cursor, limit, { failures: true }, (at, entry) => changeOrFailureOf(store, at, entry)),
     eachSince: (cursor) => eachChange(since, cursor),
-    async *eachEntered(cursor) {
-      const name = await feedName(store);
-      for await (const { number, entry } of entriesAfter(store, numberOf(cursor, name))) {
-        const change = changeOf(cursorOf(name, number), entry);
-        if (change) yield change;
-      }
-    },
     async head(publicStore, listing) {
       await update({ publicStore, trustsCheck: true, listing });
       const name = await feedName(store).catch(tolerateReadOnly);
@@ -148,10 +139,11 @@ const cursorOf = (name: string, number: number): string => `${name}-${number}`;
 /** That of an export has a third part. */
 const cursorForm = /^([0-9a-f]{8})-(\d{1,12})(?:-[0-9a-f]{16})?$/;
 
-function numberOf(cursor: string | null, name: string): number {
+/** Throws `bad_args` unless it is a cursor of the same feed as `head`, and not ahead of that. */
+export function numberOf(cursor: string | null, head: string): number {
   if (cursor === null || cursor === '0') return 0;
-  const [, feed, digits] = cursorForm.exec(cursor) ?? [];
-  if (feed !== name) throw foreign(cursor);
+  const [[, feed, digits], [name, last]] = [cursorForm.exec(cursor) ?? [], head.split('-')];
+  if (feed !== name || Number(digits) > Number(last)) throw foreign(cursor);
   return Number(digits);
 }
 

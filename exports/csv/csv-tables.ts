@@ -10,8 +10,8 @@ import { type Cell, csvLine } from './csv.ts';
 export const csv: ExportFormat = {
   name: 'csv',
   summary: 'catalogue tables as CSV (RFC 4180), with datapackage.json',
-  publicByDefault: false,
   isTabular: true,
+  leavesOut: 'copies',
   async open(folder, settings) {
     await folder.put('datapackage.json', `${JSON.stringify(dataPackage(), null, 2)}\n`);
     return tabularWriter(folder, settings, writeTable);

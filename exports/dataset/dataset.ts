@@ -8,34 +8,28 @@ import { requireSnapshot } from '#catalogue/live/snapshot.ts';
 import { catalogueFileOrTemporary } from '#catalogue/location.ts';
 import { earlierVersions } from '#catalogue/versions/lists.ts';
 import { arrivalOf } from '#catalogue/versions/tables.ts';
-import { publicDocumentOf } from '#pipeline/public/document.ts';
-import type { Checked, CheckedDocument, ProtectedStore } from '#pipeline/public/protected-store.ts';
-import { lackingIn } from '#pipeline/public/unanswered.ts';
-import { readPublicView } from '#pipeline/public/view.ts';
+import type { CheckedDocument } from '#pipeline/public/protected-store.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { readText, readVersion } from '#pipeline/store/records/repository.ts';
-import { orCorruption, outputFault } from '#pipeline/system/system-errors.ts';
+import { outputFault } from '#pipeline/system/system-errors.ts';
+import { readEntries } from '../entries/entries.ts';
 import type { ExportOrder, ExportSummary } from '../export.ts';
-import type { Destination, OutputNotes } from '../output/destination.ts';
+import type { Destination } from '../output/destination.ts';
 import { type OutputFile, type Progress, type SyncOrder, synchronise } from '../output/sync.ts';
 import type { PushOrder } from '../push/push.ts';
-import { exportCatalogue } from '../selection/catalogue.ts';
-import { matchesInCatalogue } from '../selection/filter.ts';
 import { HiddenMeanwhile } from '../site/documents/later-edits.ts';
-import { digestOf } from '../site/version.ts';
+import { digestOf, keyOf } from '../site/version.ts';
 import { selectTables } from '../tabular/selected-tables.ts';
 import { entryFiles } from './entries.ts';
 import { openDatasetFolder } from './folder.ts';
 import { firstItemIds, lastingIds, repeatedAttendance } from './lasting-ids.ts';
 import { announce, changesSoFar, type DatasetState, dataPackage, incompletePackage, packageName } from './package.ts';
 import { jsonSchemaOf } from './schema.ts';
-import { maskedFiles, removeSourceNames } from './source-names.ts';
 import { tableFiles } from './tables.ts';
 
 export interface DatasetOrder
-  extends Omit<ExportOrder, 'format' | 'settings' | 'onDocument'>,
-    Pick<SyncOrder, 'beforeWrite' | 'trustsNotes'>,
+  extends Omit<ExportOrder, 'format' | 'settings'>,
+    Pick<SyncOrder, 'trustsNotes'>,
     Pick<PushOrder, 'listFromLogs'> {}
 
 const ownPath = /^(?:datapackage\.json|(?:schemas|meetings|papers|tables(?:\/\w{1,40})?)\/\w[\w.-]{0,80})$/;
@@ -64,22 +58,16 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
   await destination.requireAudience(audience);
   const publicStore = onlyPublic ? await order.protect() : undefined;
   const isFollowed = !onlyPublic && (await order.listFromLogs?.()) !== undefined;
-  const file = await exportCatalogue({ ...order, publicStore, onlyCleared, isFollowed }).update();
-  const { matching, history } = await requireSnapshot(file, onlyPublic, (db) => ({
-    matching: matchesInCatalogue(db, filter),
-    history: publicStore?.checked ?? historyIn(db),
-  }));
-  const ids = [...matching.keys()].filter((id) => matching.get(id) && (onlyPublic || !history[id]?.successor));
-  let masked: string[] = [];
-  using db = selectTables(file, ids, { publicStore }, (catalogue) => {
+  const listed = await readEntries({ ...order, publicStore, onlyCleared, isFollowed, filter, leavesOut: 'copies' });
+  await order.onListed?.(listed);
+  const history = publicStore?.checked ?? (await requireSnapshot(listed.file, false, historyIn));
+  const ids = listed.shown().map(({ id }) => id);
+  using db = selectTables(listed.file, ids, { publicStore }, (catalogue) => {
     // Another process may have written the public catalogue, after another check.
     if (publicStore && !agreesWithCheck(catalogue, publicStore.checked)) throw new HiddenMeanwhile();
-    if (publicStore) masked = maskedFiles(catalogue);
   });
-  removeSourceNames(db, masked);
 
   const earlier = await destination.readNotes();
-  const undecided = new Set(onlyPublic ? earlier?.undecided : []).intersection(new Set(ids));
   const repeated = repeatedAttendance(db);
   const lasting = lastingIds(await revisedItems(order, ids, history), repeated);
   const entries = entryFiles({
@@ -87,13 +75,16 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
     earlier,
     lasting,
     versionsOf: (own) => oldestFirst(own, history),
-    viewOf: (id) => [onlyPublic, publicStore?.checked[id]?.answer],
-    async readText(id, version) {
-      const { text, isUndecided } = await textOf(store, publicStore, id, version);
-      undecided[isUndecided ? 'add' : 'delete'](id);
-      return text;
+    viewOf: (id) => listed.all.get(id)?.digest,
+    async readText(id) {
+      const entry = listed.all.get(id);
+      const { content } = entry ? await listed.read(entry) : {};
+      if (!content) throw new HiddenMeanwhile();
+      return content.text();
     },
   });
+  const summary = listed.summary();
+  const { missing } = summary;
   const papers = entries.filter(({ name }) => name.startsWith('papers/')).length;
   const meetingIds = new Map(
     entries.flatMap(({ name, documents = [] }) => documents.map((id) => [id, path.posix.basename(name, '.json')])),
@@ -103,18 +94,17 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
   let [changes, state] = [changesSoFar(earlier), earlier?.state];
   async function describe(progress: Progress): Promise<Uint8Array> {
     changes = await announce(destination, earlier, progress);
-    const now: DatasetState = { view: onlyCleared ? 'cleared' : onlyPublic ? 'public' : 'all', counts };
+    const now: DatasetState = { view: onlyCleared ? 'cleared' : onlyPublic ? 'public' : 'all', counts, missing };
     state = now;
     return dataPackage(now, changes, progress);
   }
-  const doubts = (): Pick<OutputNotes, 'undecided'> => (undecided.size > 0 ? { undecided: [...undecided].sort() } : {});
   const files = await synchronise({
     ...order,
     destination,
     earlier,
     files: [...schemaFiles(), ...entries, ...tables, { name: packageName, rank: 2, content: describe }],
     interim: { name: packageName, content: () => incompletePackage(earlier) },
-    describe: () => ({ holds: 'dataset', ...audience, ...changes, state, ...doubts() }),
+    describe: () => ({ holds: 'dataset', ...audience, ...changes, state, missing: keyOf(missing) }),
     isOwn: (name) => ownPath.test(name),
   });
   return {
@@ -126,9 +116,8 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
     documents: rows.documents ?? 0,
     items: rows.items ?? 0,
     removed: 0,
-    passed: [...matching.values()].filter((isMatch) => !isMatch).length,
-    ...(publicStore && leftOut(db, publicStore.checked, onlyCleared ? matching : null)),
-    ...doubts(),
+    passed: [...listed.all.values()].filter(({ absence }) => absence === 'filtered').length,
+    ...summary,
     dataset: { meetings: counts.meetings, papers, ...files },
   };
 }
@@ -171,47 +160,4 @@ async function revisedItems(
   const lists = ids.filter((id) => history[id]?.formerIds?.length).map((id) => oldestFirst([id], history));
   if (lists.length === 0) return new Map();
   return requireSnapshot(catalogueFileOrTemporary(store, catalogue ?? null), false, (db) => firstItemIds(db, lists));
-}
-
-/** A damaged text costs only the exact quotes. */
-async function textOf(
-  store: Store,
-  publicStore: ProtectedStore | undefined,
-  id: string,
-  version: string,
-): Promise<{ text: string | null; isUndecided?: boolean | undefined }> {
-  const { record } = (await readVersion(store, id, version)) ?? {};
-  if (record === undefined) throw new HiddenMeanwhile();
-  if (!publicStore) {
-    const bytes = await orCorruption(readText(store, record, version));
-    return { text: bytes instanceof Error ? null : Buffer.from(bytes).toString() };
-  }
-  const view = await readPublicView(publicStore, record, version);
-  const shown = publicDocumentOf(record, view, view.fullText());
-  if (shown === null) throw new HiddenMeanwhile();
-  return { text: shown.text, isUndecided: view.hasUndecidedMatches };
-}
-
-/** `cleared` has the documents of a dataset that holds only those. Counts of 0 are omitted. */
-function leftOut(
-  db: DatabaseSync,
-  checked: Checked,
-  cleared: ReadonlyMap<string, unknown> | null,
-): Partial<ExportSummary> {
-  const count = (test: (document: CheckedDocument, id: string) => unknown): number =>
-    Object.entries(checked).filter(([id, document]) => document.version !== null && test(document, id)).length;
-  const counts = {
-    unanswered: lackingIn(checked).unanswered,
-    awaitingApproval: count(({ awaits, hold }) => awaits === 'approval' && !hold),
-    outdated: lackingIn(checked).behind,
-    damaged: lackingIn(checked).damaged,
-    uncleared: count(
-      ({ answer, hold }, id) => answer && answer !== 'already-public' && !hold && cleared?.has(id) === false,
-    ),
-    leftOutItems: Number(db.prepare('SELECT total(withheld_items) AS n FROM documents').get()?.n),
-  };
-  return {
-    onlyCleared: cleared !== null,
-    ...Object.fromEntries(Object.entries(counts).filter(([, value]) => value > 0)),
-  };
 }

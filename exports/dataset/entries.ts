@@ -16,10 +16,10 @@ export interface EntrySource {
   readonly lasting: LastingIds;
   /** The ids of the documents and of their earlier versions, the first to arrive first. */
   versionsOf(ids: readonly string[]): string[];
-  /** What decides that text, besides the record. */
+  /** The digest of its entry. */
   viewOf(id: string): unknown;
   /** Null if its audience may not see all of it. */
-  readText(id: string, version: string): Promise<string | null>;
+  readText(id: string): Promise<string | null>;
 }
 
 interface Row {
@@ -81,7 +81,7 @@ export function entryFiles({ db, earlier, lasting, versionsOf, viewOf, readText 
       ),
       documents: entry.versions,
       async content() {
-        const value = contentOf(entry, await Array.fromAsync(entry.rows, ({ id, version }) => readText(id, version)));
+        const value = contentOf(entry, await Array.fromAsync(entry.rows, ({ id }) => readText(id)));
         const [issue] = datasetSchemas[entry.type].safeParse(value).error?.issues ?? [];
         if (issue)
           throw new MinutebookError('internal', `${name} is invalid at ${issue.path.join('.')}: ${issue.message}.`);

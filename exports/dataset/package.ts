@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { ColumnType } from '#catalogue/tables/column.ts';
 import type { Destination, OutputNotes, SentFile } from '../output/destination.ts';
+import type { Missing } from '#pipeline/public/missing.ts';
 import type { Progress } from '../output/sync.ts';
 import { type DatasetTable, datasetTables } from './columns.ts';
 import { type DatasetChange, datasetVersion } from './schema.ts';
@@ -52,6 +53,7 @@ export type DatasetState = {
   readonly view: 'public' | 'cleared' | 'all';
   /** Of meetings and papers, and of the rows of each other table. */
   readonly counts: Readonly<Record<string, number>>;
+  readonly missing: readonly Missing[];
 };
 
 export const dataPackage = (state: DatasetState, changes: ChangeNumbers, { sent }: Progress): Uint8Array =>

@@ -1,6 +1,6 @@
 // Writes items or passages as Meilisearch documents, with index settings.
 import { settingsByCode } from '#languages/compiled/settings.ts';
-import type { ExportFormat, ExportSettings, PassageTarget } from '../format.ts';
+import type { ExportFormat, PassageTarget, WriterSettings } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openParts } from '../output/parts.ts';
 import { type ReplacedGroup, replacedGroups } from '../passages/replacements.ts';
@@ -113,7 +113,6 @@ export const localizedAttributes = [
 export const meilisearch: ExportFormat = {
   name: 'meilisearch',
   summary: 'Meilisearch documents, one per item, with index settings',
-  publicByDefault: true,
   isSearchFeed: true,
   async open(folder, given) {
     await putSettings(folder, settings, given);
@@ -125,14 +124,14 @@ export const meilisearch: ExportFormat = {
 async function putSettings(
   folder: OutFolder,
   chosen: object,
-  { catalogue, publicStore }: ExportSettings,
+  { catalogue, publicStore }: WriterSettings,
 ): Promise<void> {
-  const words = catalogue && (await wordSettingsOf(await catalogue(), publicStore !== undefined));
+  const words = await wordSettingsOf(catalogue, publicStore !== undefined);
   await folder.put('settings.json', `${JSON.stringify({ ...chosen, ...words }, null, 2)}\n`);
   await folder.put('localized-attributes.json', `${JSON.stringify(localizedAttributes, null, 2)}\n`);
 }
 
-async function openPassages(folder: OutFolder, given: ExportSettings): Promise<PassageTarget> {
+async function openPassages(folder: OutFolder, given: WriterSettings): Promise<PassageTarget> {
   await putSettings(folder, passageSettings, given);
   const documents = openParts(folder, 'documents', 'ndjson');
   return {

@@ -7,8 +7,7 @@ import { itemLine } from './item-line.ts';
 export const ndjson: ExportFormat = {
   name: 'ndjson',
   summary: 'records.ndjson and items.ndjson, one record or item per line',
-  publicByDefault: false,
-  hasEachMeetingOnce: true,
+  leavesOut: 'copies',
   open: openNdjson,
   openPassages,
 };
@@ -18,7 +17,7 @@ async function openNdjson(folder: OutFolder): Promise<ExportWriter> {
   const items = await folder.file('items.ndjson');
   const removals = openRemovals(folder);
   return {
-    async add({ record, changed, withheldItems, linked }: Shown) {
+    async add({ record, withheldItems, linked }: Shown) {
       await records.write(`${JSON.stringify(record)}\n`);
       const gaps = withheldItems > 0 && { withheldItems };
       // The ids of items have a dot here, as in the catalogue.
@@ -27,8 +26,7 @@ async function openNdjson(folder: OutFolder): Promise<ExportWriter> {
         meetingItems: linked.meetingItems?.map((id) => id.replace('_', '.')),
       };
       for (const item of record.items)
-        if (changed === null || changed.has(item.id))
-          await items.write(`${JSON.stringify({ ...itemLine(record, item), ...gaps, ...extract })}\n`);
+        await items.write(`${JSON.stringify({ ...itemLine(record, item), ...gaps, ...extract })}\n`);
     },
     remove: removals.add,
     async finish() {

@@ -13,8 +13,12 @@ export async function isWorkbookFile({ format, out }: Pick<ExportOrder, 'format'
   return format === workbook && /\.xlsx$/iu.test(out) && !(await stat(out).catch(() => null))?.isDirectory();
 }
 
+/** Spreadsheet programs add document properties, which an exported workbook lacks. */
+export const isUnchangedWorkbook = (bytes: Buffer): boolean =>
+  bytes.includes('xl/workbook.xml') && !bytes.includes('docProps/');
+
 /** Only a workbook of everything has the column of reviews. */
-function isPublicWorkbook(bytes: Uint8Array): boolean {
+export function isPublicWorkbook(bytes: Uint8Array): boolean {
   const parts = unzipSync(bytes, { filter: ({ name }) => name === 'xl/sharedStrings.xml' });
   const texts = Object.values(parts).map((part) => strFromU8(part));
   return ![reviewedColumn.en, reviewedColumn.da].some((heading) => texts.some((xml) => xml.includes(`>${heading}<`)));
@@ -24,13 +28,12 @@ function isPublicWorkbook(bytes: Uint8Array): boolean {
 export async function exportWorkbookFile(order: ExportOrder): Promise<ExportSummary> {
   const target = path.resolve(order.out);
   const earlier = await readFile(target).catch(() => null);
-  // Spreadsheet programs add document properties, which an exported workbook lacks.
-  if (earlier?.length && (!earlier.includes('xl/workbook.xml') || earlier.includes('docProps/')))
+  if (earlier?.length && !isUnchangedWorkbook(earlier))
     throw new MinutebookError('bad_args', `${target} is not an unchanged export; delete it or choose another name.`);
   if (earlier?.length && !order.selection.onlyPublic && isPublicWorkbook(earlier))
     throw new MinutebookError(
       'bad_args',
-      `${target} is a public export, and this one would add closed and masked text. Add --public, or choose another name.`,
+      `${target} is a public export, and this one would add closed and masked text. Leave out --all, or choose another name.`,
     );
   const folder = path.join(path.dirname(target), `.${path.basename(target)}.${process.pid}`);
   try {

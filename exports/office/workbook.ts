@@ -10,7 +10,6 @@ import type { ExportFormat, OfficeLanguage } from '../format.ts';
 import { decisionKindLabels } from '../labels.ts';
 import { exportLimits } from '../limits.ts';
 import { selectTables, type TableRow } from '../tabular/selected-tables.ts';
-import { supersededIn, withoutVersions } from '../tabular/tabular-writer.ts';
 import { type DetailSheet, detailSheets, otherAmountsSheet, totalsSheet } from './detail-sheets.ts';
 import {
   answers,
@@ -33,7 +32,6 @@ interface Entry {
   /** Null in the public view. */
   readonly isReviewed: boolean | null;
   readonly models: string | null;
-  readonly items: number;
   readonly withheldItems: number;
   /** The catalogue's ids, in the order of their rows. */
   readonly decisions: readonly string[];
@@ -44,14 +42,13 @@ interface Entry {
 export const workbook: ExportFormat = {
   name: 'xlsx',
   summary: 'one Excel workbook of decisions, votes, ballots, amounts and totals',
-  publicByDefault: false,
+  leavesOut: 'copies',
   refuses: { since: 'A workbook cannot show what was removed. Leave out --since, or choose CSV.' },
-  async open(folder, { office: language = 'en', publicStore, onProblem, allVersions }) {
+  async open(folder, { office: language = 'en', publicStore, onProblem, allVersions, catalogue }) {
     const maxRows = exportLimits.workbookRows;
     const tooLarge = `A workbook holds at most ${maxRows} rows. Choose CSV or Parquet.`;
     const entries = new Map<string, Entry>();
     let rowCount = 0;
-    let superseded: number[] = [];
     return {
       async add({ record, withheldItems }) {
         const rows = sheets.map((sheet) => sheet.rows(record, language));
@@ -62,19 +59,14 @@ export const workbook: ExportFormat = {
           file: record.file.name,
           isReviewed,
           models: transcribedBy(record),
-          items: record.items.length,
           withheldItems,
           decisions: record.items.flatMap(({ decisions }) => decisions.map(({ id }) => `${record.id}.${id}`)),
           rows,
         });
       },
       remove: async () => undefined,
-      seal: async (summary) => withoutVersions(summary, superseded),
-      async finish(catalogue) {
-        using db = selectTables(await catalogue(), [...entries.keys()], { allVersions, publicStore });
-        const versions = supersededIn(db);
-        superseded = versions.flatMap((id) => entries.get(id)?.items ?? []);
-        for (const id of versions) entries.delete(id);
+      async finish() {
+        using db = selectTables(catalogue, [...entries.keys()], { allVersions, publicStore });
         markSteps(db, entries.values(), language);
         const meetings = meetingsOf(db);
         const hasWithheld = entries.values().some(({ withheldItems }) => withheldItems > 0);

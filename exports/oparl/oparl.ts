@@ -17,18 +17,16 @@ const shared: ReadonlySet<string> = new Set<keyof OParlDocument>(['body', 'organ
 export const oparl: ExportFormat = {
   name: 'oparl',
   summary: 'OParl 1.1 objects: meeting, agenda items, people, organizations, papers, one file per document',
-  publicByDefault: true,
-  hasSettledDates: true,
+  describesMeetings: true,
   async open(folder, given, store) {
     const settings = { ...given, meetingIds: await readMeetingIds(given) };
-    const { catalogue } = settings;
-    const papers = catalogue && (await readLinkedPapers(await catalogue(), settings.publicStore !== undefined));
+    const papers = await readLinkedPapers(given.catalogue, given.publicStore !== undefined);
     const timesOf = await readTimestamps(store);
     const meetings = await readMeetingFiles(settings);
     /** Of its extracts and papers. */
     const filesOf = ({ id }: MinutesRecord): string[] => {
       const parts = meetings.get(id) ?? [];
-      const linked = [id, ...parts.map((part) => part.id)].flatMap((each) => papers?.get(each) ?? []);
+      const linked = [id, ...parts.map((part) => part.id)].flatMap((each) => papers.get(each) ?? []);
       return [...parts, ...linked].map(({ file }) => file);
     };
     const stamped = (record: MinutesRecord, kind: string, value: unknown): unknown =>
@@ -40,7 +38,7 @@ export const oparl: ExportFormat = {
     const joined = new Map<string, OParlDocument>();
     const documentOf = (record: MinutesRecord, withheldItems: number): OParlDocument =>
       joined.get(meetings.get(record.id)?.[0]?.key ?? '') ??
-      oparlDocument(record, settings, withheldItems, papers?.get(record.id));
+      oparlDocument(record, settings, withheldItems, papers.get(record.id));
     const files = documentFiles(folder, 'json', (record, withheldItems) => {
       const parts = Object.entries(documentOf(record, withheldItems)).map(([kind, value]) => [
         kind,
@@ -71,9 +69,9 @@ export const oparl: ExportFormat = {
         }
       },
       remove: files.remove,
-      async finish(catalogue) {
+      async finish() {
         await lists.finish();
-        await files.finish(catalogue);
+        await files.finish();
       },
     };
   },

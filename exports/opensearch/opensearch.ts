@@ -10,7 +10,6 @@ import { indexName, indexTemplate, languageAnalyzers, passageIndexName } from '.
 export const opensearch: ExportFormat = {
   name: 'opensearch',
   summary: 'OpenSearch and Elasticsearch bulk requests, with an index template',
-  publicByDefault: true,
   isSearchFeed: true,
   async open(folder) {
     await folder.put('index-template.json', `${JSON.stringify(indexTemplate(), null, 2)}\n`);

@@ -11,13 +11,13 @@ import { type OutputFile, synchronise } from './sync.ts';
 
 /** With `isWorkbook`, the address is that of the workbook itself. */
 export async function exportToBucket(order: ExportOrder, isWorkbook: boolean): Promise<ExportSummary> {
-  const { store, out, selection, signal } = order;
+  const { store, out, selection } = order;
   const audience = { public: selection.onlyPublic, onlyCleared: selection.onlyCleared === true };
   const destination = await openBucket(store, out, { isObject: isWorkbook });
   await destination.requireAudience(audience);
   await using temporary = await fs.promises.mkdtempDisposable(temporaryPrefix('minutebook-export-'));
   const folder = path.join(temporary.path, 'export');
-  const summary = await exportStore({ ...order, out: folder });
+  const summary = await exportStore({ ...order, out: folder, beforeWrite: undefined });
   const files = await Array.fromAsync(
     isWorkbook ? [workbookName] : filesBelow(folder),
     async (own): Promise<OutputFile> => {
@@ -29,6 +29,6 @@ export async function exportToBucket(order: ExportOrder, isWorkbook: boolean): P
     },
   );
   const earlier = await destination.readNotes();
-  await synchronise({ destination, earlier, files, describe: () => ({ holds: 'export', ...audience }), signal });
+  await synchronise({ ...order, destination, earlier, files, describe: () => ({ holds: 'export', ...audience }) });
   return summary;
 }

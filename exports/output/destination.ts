@@ -34,8 +34,8 @@ export const outputNotes = z.object({
   state: z.record(z.string(), z.unknown()).optional(),
   /** The id of the store that writes a folder. */
   store: z.string().optional(),
-  /** The ids of a dataset's documents with words that may be a masked name. */
-  undecided: z.array(z.string()).optional(),
+  /** A digest of what a dataset lacks, which can change although none of its other files does. */
+  missing: z.string().optional(),
   /** The last run has ended by deleting the old versions that a bucket may keep. */
   hasNoOldVersions: z.boolean().optional(),
   files: z.record(z.string(), z.union([sentFile, formerFile])),

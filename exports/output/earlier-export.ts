@@ -67,15 +67,15 @@ function outputIn(folder: string): (Audience & { readonly holds: string }) | nul
 
 /** Throws `bad_args` if the export would show more than the output that is in `place`. */
 export function refuseWider(place: string, earlier: Audience & { readonly holds: string }, audience: Audience): void {
-  const refusal = (holds: string, adds: string, option: string): MinutebookError =>
+  const refusal = (holds: string, adds: string, remedy: string): MinutebookError =>
     new MinutebookError(
       'bad_args',
-      `${place} holds ${holds}, and this export would add ${adds}. Add ${option}, or choose another folder.`,
+      `${place} holds ${holds}, and this export would add ${adds}. ${remedy}, or choose another folder.`,
     );
   if (earlier.onlyCleared && !audience.onlyCleared)
-    throw refusal('an export of approved documents', 'others', '--cleared');
+    throw refusal('an export of approved documents', 'others', 'Add --cleared');
   if (earlier.public && !audience.public)
-    throw refusal(`a public ${earlier.holds}`, 'closed and masked text', '--public');
+    throw refusal(`a public ${earlier.holds}`, 'closed and masked text', 'Leave out --all');
 }
 
 /** The same for a public export, dataset or website in that folder, or above it. */

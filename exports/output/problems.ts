@@ -1,9 +1,6 @@
 // For formats that read the originals: goes on after a document that fails, and lists it in `problems.ndjson`.
 
-import type { Store } from '#pipeline/store/objects/store.ts';
-import { readVersion } from '#pipeline/store/records/repository.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
-import type { MinutesRecord } from '#schemas/record.ts';
 import type { ExportSettings, ExportWriter, Shown } from '../format.ts';
 import type { OutFolder } from './out-folder.ts';
 import { openRemovals } from './removals.ts';
@@ -49,9 +46,9 @@ export function listingProblems(
       const problem = await problemOf(write(shown).then((cause) => cause && report(shown, 'unchanged', cause)));
       if (problem === null) return;
       await report(shown, 'skipped', problem);
-      skippedItems += items.filter((item) => shown.changed?.has(item.id) ?? true).length;
+      skippedItems += items.length;
       // The files of an earlier export may show what has been closed since.
-      if (shown.changed !== null) await removals.add({ document: id, items: [], whole: true });
+      if (shown.isIncremental) await removals.add({ document: id, items: [], whole: true });
     },
     remove: removals.add,
     async finish() {
@@ -77,11 +74,4 @@ export async function problemOf(work: Promise<unknown>): Promise<MinutebookError
     if (error instanceof MinutebookError && error.row.retry !== 'backoff') return error;
     throw error;
   }
-}
-
-/** The record behind a public view. */
-export async function fullRecord(store: Store, { record, version }: Shown): Promise<MinutesRecord> {
-  const full = await readVersion(store, record.id, version);
-  if (full === null) throw new MinutebookError('conflict', 'The record was removed during the export.');
-  return full.record;
 }

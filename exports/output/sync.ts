@@ -69,7 +69,7 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
   const differs = (file: OutputFile): boolean =>
     !isIntact(file) || (!!file.key && sent.get(file.name)?.key !== file.key);
   const isNewView = earlier?.public !== describe().public || earlier.onlyCleared !== describe().onlyCleared;
-  const isAnyDue = isNewView || deleted.length > 0 || files.some(differs);
+  const isAnyDue = isNewView || earlier.missing !== describe().missing || deleted.length > 0 || files.some(differs);
   const isForeign = ({ name }: OutputFile): boolean => sizes.has(name) && !sent.has(name);
   const foreign = files.find(isForeign);
   if (foreign && sent.size === 0) throw inTheWay(destination, foreign);

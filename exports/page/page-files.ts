@@ -16,7 +16,7 @@ import type { PageModel } from '#schemas/pages.ts';
 import type { ExportSettings, ExportWriter, Shown } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 import type { OutFolder } from '../output/out-folder.ts';
-import { fullRecord, listingProblems } from '../output/problems.ts';
+import { listingProblems } from '../output/problems.ts';
 import { pageDocument } from './document.ts';
 import { laidOutRegions, type Region, transcribedRegions } from './regions.ts';
 
@@ -76,7 +76,7 @@ async function* wholePages(store: Store, { record }: Shown, measure: Measure): P
 
 /** The images and the text of the public PDF. */
 async function* publicPages(store: ProtectedStore, shown: Shown, measure: Measure): Pages {
-  const { meeting } = await readPublicMeeting(store, await fullRecord(store, shown), shown.version);
+  const { meeting } = await readPublicMeeting(store, shown.stored, shown.version);
   const { layout, masked } = meeting;
   for await (const { page, redactions, text } of pagePlans(meeting, measure)) {
     const model = layout.pdfPages.find(({ number }) => number === page.number);

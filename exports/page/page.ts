@@ -5,7 +5,6 @@ export const page: ExportFormat = {
   name: 'page',
   summary: 'page images with their text as PAGE XML, including corrected lines',
   isVerbatim: true,
-  publicByDefault: false,
   // Imported on demand, because it loads the whole pipeline.
   open: async (...parts) => (await import('./page-files.ts')).openPageFiles(...parts),
 };

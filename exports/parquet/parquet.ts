@@ -11,8 +11,8 @@ import { elementsOf, type TypedColumn, typedValue } from './types.ts';
 export const parquet: ExportFormat = {
   name: 'parquet',
   summary: 'catalogue tables as Parquet, for DuckDB, pandas, Spark …',
-  publicByDefault: false,
   isTabular: true,
+  leavesOut: 'copies',
   open: (folder, settings) =>
     tabularWriter(folder, settings, async (table, db) =>
       writeParquet(fileWriter(await folder.filePath(`${table.name}.parquet`)), asStored(table), rowsIn(db, table)),

@@ -11,7 +11,7 @@ export function passageWriter(target: PassageTarget, read: (shown: Shown) => Pro
       const passages = await read(shown);
       for (const passage of passages) await target.index(passage);
       count += passages.length;
-      if (shown.changed !== null) replaced.push(replacementOf(shown.record.id, passages));
+      if (shown.isIncremental) replaced.push(replacementOf(shown.record.id, passages));
     },
     async remove({ document, whole }) {
       if (whole) replaced.push(replacementOf(document, []));

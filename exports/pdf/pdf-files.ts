@@ -8,7 +8,7 @@ import type { ExportSettings, ExportWriter } from '../format.ts';
 import { pdfNamer } from '../office/pdf-names.ts';
 import { documentPath } from '../output/document-files.ts';
 import type { OutFolder } from '../output/out-folder.ts';
-import { fullRecord, listingProblems, problemOf } from '../output/problems.ts';
+import { listingProblems, problemOf } from '../output/problems.ts';
 
 export async function openPdfFiles(
   folder: OutFolder,
@@ -26,7 +26,7 @@ export async function openPdfFiles(
       const { record, version } = shown;
       const file = await folder.filePath(readableName?.(record) ?? documentPath(record.id, 'pdf'));
       if (publicPdfs) {
-        await publicPdfs.write(await fullRecord(store, shown), version, file);
+        await publicPdfs.write(shown.stored, version, file);
         return null;
       }
       const problem = await problemOf(writeSearchablePdf(store, writer, record, file));

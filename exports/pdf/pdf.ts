@@ -5,7 +5,6 @@ export const pdf: ExportFormat = {
   name: 'pdf',
   summary: 'searchable PDFs with bookmarks; with --public, redacted PDF/A files',
   isVerbatim: true,
-  publicByDefault: false,
   // Imported on demand, because it loads the whole pipeline.
   open: async (...parts) => (await import('./pdf-files.ts')).openPdfFiles(...parts),
 };

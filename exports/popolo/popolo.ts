@@ -7,8 +7,7 @@ import { popoloDocument } from './document.ts';
 export const popolo: ExportFormat = {
   name: 'popolo',
   summary: 'Popolo JSON: people, organizations, events, motions and votes, one file per document',
-  publicByDefault: true,
-  hasSettledDates: true,
+  describesMeetings: true,
   async open(folder, settings) {
     const meetings = await readMeetingFiles(settings);
     const ids = await readMeetingIds(settings);

@@ -1,10 +1,20 @@
 // Groups updates into requests of bounded size.
 import type { Replacement } from '../passages/replacements.ts';
+import type { FeedDocument } from '../search/feed.ts';
 import type { Batch, SearchIndex } from './search-index.ts';
-import type { Update } from './updates.ts';
+
+/** All that changes in the index for one document. */
+export interface Update {
+  /** Its id. Documents are sent in the order of their ids. */
+  readonly cursor: string;
+  readonly upserts: readonly FeedDocument[];
+  readonly deletions: readonly string[];
+  /** Takes the place of `deletions` for passages. */
+  readonly replaced?: Replacement;
+}
 
 export interface CursorBatch extends Batch {
-  /** The last change that this batch completes. A large document spans several batches. */
+  /** The last document that this batch completes. A large document spans several batches. */
   readonly cursor: string | null;
   /** The documents whose last passage is in this batch. */
   readonly replaced: readonly Replacement[];

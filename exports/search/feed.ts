@@ -14,9 +14,8 @@ export interface FeedTarget {
 
 export function feedWriter(target: FeedTarget): ExportWriter {
   return {
-    async add({ record, changed, linked }) {
-      for (const item of record.items)
-        if (changed === null || changed.has(item.id)) await target.index(searchDocument(record, item, linked));
+    async add({ record, linked }) {
+      for (const item of record.items) await target.index(searchDocument(record, item, linked));
     },
     async remove({ document, items }) {
       for (const item of items) await target.delete(searchId(document, item));

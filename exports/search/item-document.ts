@@ -114,7 +114,6 @@ function voteOn({ decisions, votes }: Item, language: string): Vote | null {
 
 export function searchDocument(record: MinutesRecord, item: Item, linked?: FeedMeeting): SearchDocument {
   const counted = voteOn(item, record.language)?.counts;
-  // An incremental export sends only the changed items, so an item's keywords must not depend on the others.
   const [keywords = []] = keywordsOf({ ...record, attendance: [], items: [item] });
   const mentions = mentionsOf(item, record.language);
   return {

@@ -6,7 +6,6 @@ import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { readPaperLinks } from '#catalogue/links/papers/writing.ts';
 import { requireSnapshot } from '#catalogue/live/snapshot.ts';
 import { readMeetingParts } from '#catalogue/versions/extract-files.ts';
-import { earlierVersions } from '#catalogue/versions/lists.ts';
 import type { MeetingPart, PaperLink, ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { isPaperKind } from '#schemas/papers.ts';
 import type { DocumentKind } from '#schemas/record.ts';
@@ -15,16 +14,7 @@ import { type CatalogueFields, type FeedMeeting, searchId } from './item-documen
 import { readSitePlaces, type SiteAddress } from './site-links.ts';
 
 export interface Placement {
-  readonly kind: DocumentKind;
   readonly meeting: FeedMeeting;
-  /** Of its record. */
-  readonly version: string;
-  /** Its record has items, although the audience may see none. */
-  readonly hasItems: boolean;
-  /** With those that are withheld. */
-  readonly items: number;
-  /** The id of the last version of its meeting, if that is another. A feed then leaves it out. */
-  readonly successor?: string | undefined;
   /** The documents that `meeting` can be taken from, whether or not the audience may see them. */
   readonly sources: readonly string[];
 }
@@ -47,7 +37,6 @@ export async function readPlacements(
 interface Row extends Pick<FeedMeeting, 'date' | 'body' | 'organization'> {
   readonly id: string;
   readonly kind: DocumentKind;
-  readonly version: string;
   readonly organizationName: string | null;
   readonly bodyName: string | null;
   readonly bodyId: string | null;
@@ -57,12 +46,11 @@ interface Row extends Pick<FeedMeeting, 'date' | 'body' | 'organization'> {
   readonly attendees: string;
   readonly preferred: number;
   readonly mainItems: number;
-  readonly items: number;
 }
 
 const present = "('present', 'partial', 'remote')";
 
-const documentsSql = `SELECT m.id, d.kind, d.version, m.date, m.body, m.organization, m.preferred,
+const documentsSql = `SELECT m.id, d.kind, m.date, m.body, m.organization, m.preferred,
     b.name AS bodyName, b.id AS bodyId,
     iif(b.id IS NULL, (SELECT min(organization) FROM bodies WHERE scope = m.scope), b.organization) AS organizationName,
     (SELECT json_group_array(body_id ORDER BY position) FROM meeting_bodies WHERE meeting = m.id) AS bodyIds,
@@ -71,8 +59,7 @@ const documentsSql = `SELECT m.id, d.kind, d.version, m.date, m.body, m.organiza
         WHERE a.meeting = m.id AND a.status IN ${present}
       UNION SELECT p.name FROM implied_attendance a JOIN people p ON p.id = a.person
         WHERE a.meeting = m.id AND a.status IN ${present})) AS attendees,
-    (SELECT count(*) FROM items WHERE meeting = m.id AND level = 1) AS mainItems,
-    coalesce(d.withheld_items, 0) + (SELECT count(*) FROM items WHERE meeting = m.id) AS items
+    (SELECT count(*) FROM items WHERE meeting = m.id AND level = 1) AS mainItems
   FROM meetings m JOIN documents d USING (id) LEFT JOIN bodies b ON b.id = m.body_id ORDER BY m.id`;
 
 type Link = Pick<PaperLink, 'meeting' | 'item'>;
@@ -83,22 +70,10 @@ function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined,
   const isShown = ({ meeting, item }: Link): boolean => rows.has(meeting) && (item === null || !!items.get(item));
   const { papers, parts } = readLinks(db, publicStore);
   const files = filesOfMeetings(parts);
-  const successors = new Map(publicStore ? [] : earlierVersions(db).map(({ id, successor }) => [id, successor]));
   const placementOf = (row: Row): Placement => {
-    const own = {
-      kind: row.kind,
-      version: row.version,
-      hasItems: row.items > 0,
-      items: row.items,
-      successor: successors.get(row.id),
-    };
     if (isPaperKind(row.kind)) {
       const links = papers.get(row.id) ?? [];
-      return {
-        ...own,
-        meeting: meetingOf(row, links.filter(isShown), rows),
-        sources: links.map(({ meeting }) => meeting),
-      };
+      return { meeting: meetingOf(row, links.filter(isShown), rows), sources: links.map(({ meeting }) => meeting) };
     }
     const part = parts.get(row.id);
     const sources = (part?.isExtract && files.get(part.key)) || [];
@@ -106,7 +81,7 @@ function placementsIn(db: DatabaseSync, publicStore: ProtectedStore | undefined,
     const meeting = row.mainItems === 1 ? sources.find((id) => rows.has(id)) : undefined;
     const item = meeting && part?.repeats?.startsWith(meeting) ? part.repeats : null;
     const links = meeting ? [{ meeting, item: isShown({ meeting, item }) ? item : null }] : [];
-    return { ...own, meeting: meetingOf(row, links, rows), sources };
+    return { meeting: meetingOf(row, links, rows), sources };
   };
   const [decided, places] = [readDecisionFields(db), readSitePlaces(db, site)];
   return new Map(

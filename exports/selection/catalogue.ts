@@ -7,7 +7,7 @@ import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { exportLimits } from '../limits.ts';
 
-interface Source {
+export interface CatalogueSource {
   readonly store: Store;
   /** The full catalogue, if it is not the default one. */
   readonly catalogue?: string | undefined;
@@ -28,7 +28,7 @@ interface ExportCatalogue {
  * The full catalogue, the public one, or one of the cleared documents. The public catalogue cannot serve for
  * those: its names of people and titles of cases may come from documents that nobody has checked.
  */
-export function exportCatalogue(source: Source): ExportCatalogue {
+export function exportCatalogue(source: CatalogueSource): ExportCatalogue {
   const { store, catalogue, publicStore, onlyCleared, isFollowed, signal } = source;
   const locate = (): string => {
     const full = catalogueFileOrTemporary(store, catalogue ?? null);

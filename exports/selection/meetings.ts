@@ -7,7 +7,7 @@ import type { Store } from '#pipeline/store/objects/store.ts';
 import { readVersion } from '#pipeline/store/records/repository.ts';
 import { shownAs } from '#schemas/papers.ts';
 import type { DocumentKind, MinutesRecord } from '#schemas/record.ts';
-import type { ExportSettings } from '../format.ts';
+import type { WriterSettings } from '../format.ts';
 
 /** A document of a meeting that has extracts. */
 export interface MeetingFile {
@@ -43,8 +43,8 @@ const readFiles = (db: DatabaseSync): MeetingFile[] =>
 export async function readMeetingFiles({
   catalogue,
   publicStore,
-}: ExportSettings): Promise<Map<string, MeetingFile[]>> {
-  const found = catalogue ? await requireSnapshot(await catalogue(), publicStore !== undefined, readFiles) : [];
+}: WriterSettings): Promise<Map<string, MeetingFile[]>> {
+  const found = await requireSnapshot(catalogue, publicStore !== undefined, readFiles);
   const meetings = Map.groupBy(found, ({ key }) => key);
   return new Map(found.map(({ id, key }) => [id, meetings.get(key) ?? []]));
 }
@@ -52,15 +52,13 @@ export async function readMeetingFiles({
 /** The records whose items count, as the export may show them. */
 export async function readParts(
   store: Store,
-  { publicStore }: ExportSettings,
+  { publicStore }: WriterSettings,
   files: readonly MeetingFile[],
 ): Promise<MinutesRecord[]> {
   const counted = files.filter(({ part }) => part !== null);
-  // The export may be of cleared documents, which lack the web addresses of a file with masks.
-  const options = { clearance: 'assumed' } as const;
   const records = await Array.fromAsync(counted, async ({ id, version, kind }) => {
     const { record = null } = (await readVersion(store, id, version)) ?? {};
-    const shown = record && publicStore ? (await readPublicView(publicStore, record, version, options)).record : record;
+    const shown = record && publicStore ? (await readPublicView(publicStore, record, version)).record : record;
     return shown && shownAs(shown, kind);
   });
   return records.filter((record) => record !== null);
@@ -73,12 +71,12 @@ export const withheldIn = (files: readonly MeetingFile[]): number =>
  * By the id of a document, the id that its meeting has in the full catalogue, if it has extracts. That of the first
  * public file would change whenever an earlier one is approved or withheld.
  */
-export async function readMeetingIds({ catalogue, publicStore }: ExportSettings): Promise<Map<string, string>> {
+export async function readMeetingIds({ catalogue, publicStore }: WriterSettings): Promise<Map<string, string>> {
   const ids = new Map<string, string>();
-  if (!catalogue || !publicStore || !Object.values(publicStore.checked).some(({ part }) => part)) return ids;
+  if (!publicStore || !Object.values(publicStore.checked).some(({ part }) => part)) return ids;
   const sql =
     'SELECT id, meeting_key AS key FROM meetings WHERE part NOT NULL OR extract ORDER BY key, part NULLS LAST, id';
-  const found = await requireSnapshot(await catalogue(), true, (db) => rowsOf<{ id: string; key: string }>(db, sql));
+  const found = await requireSnapshot(catalogue, true, (db) => rowsOf<{ id: string; key: string }>(db, sql));
   const meetings = Map.groupBy(found, ({ key }) => key);
   // Public text may link fewer files than the full text does, and two meetings must not share an id.
   const taken = new Set(meetings.keys());

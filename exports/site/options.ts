@@ -1,5 +1,5 @@
 // The options and the report of `publish`, which the CLI and the library share.
-import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
+import type { LackingDocument, LeftOutCounts } from '#pipeline/public/missing.ts';
 import type { UnorderedVersions } from '#schemas/replacement.ts';
 
 export const siteLocales = ['da', 'en'] as const;
@@ -73,6 +73,7 @@ export interface PublishReport extends LeftOutCounts {
   /** Closed items and attachments of the published documents. */
   readonly withheld: number;
   readonly leftOut: readonly LeftOut[];
+  readonly lacking?: readonly LackingDocument[] | undefined;
   /** Meetings that are left out until a person chooses their last version. Omitted if there are none. */
   readonly unordered?: readonly UnorderedVersions[];
   /** Published with words that may be a masked name, because nobody has decided on them. */

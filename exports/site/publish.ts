@@ -8,6 +8,7 @@ import { catalogueFileOf } from '#catalogue/location.ts';
 import { publishedSearches } from '#catalogue/news/published.ts';
 import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import { hasUnfinishedDelivery } from '#pipeline/store/records/arrivals.ts';
 import { siteAssetsFolder } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isAddress, isInside } from '#pipeline/system/local-paths.ts';
@@ -62,6 +63,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   using folder = openSiteFolder(bucket ? localCopyOf(run.store, out, run.catalogue) : out, run.signal);
   using db = openCache(run.store, folder.root, run.catalogue);
   const lastEdit = run.followsLogs ? run.store.lastEdit : undefined;
+  const isImporting = await hasUnfinishedDelivery(run.store);
   const files = await currentFiles(db, run);
   const { edits, withheld } = await readPublicEdits(run.store);
   await updateCache(db, run, files, criteria, edits);
@@ -74,7 +76,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     await run.beforeWrite?.();
     return {
       written: false,
-      ...reportOn(db, new Map()),
+      ...reportOn(db, new Map(), isImporting),
       files: { written: 0, unchanged: 0, deleted: 0 },
       droppedOptions: [],
     };
@@ -120,7 +122,14 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   dropWaitingPdfs(db);
   const changes = (await bucket?.send(folder.root, run)) ?? committed;
   const texts = withheldTexts.length > 0 && { withheldTexts };
-  return { written: true, ...reportOn(db, pdfs.errors), ...texts, ...edited, files: changes, droppedOptions };
+  return {
+    written: true,
+    ...reportOn(db, pdfs.errors, isImporting),
+    ...texts,
+    ...edited,
+    files: changes,
+    droppedOptions,
+  };
 }
 
 /** A copy may show what has been masked since, so it stays with the store unless nothing can be written there. */

@@ -1,13 +1,11 @@
 // Collects the ids of an export's documents, and then writes the catalogue's rows for them, table by table.
 import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '#catalogue/check-up/rows.ts';
 import type { Table } from '#catalogue/tables/column.ts';
 import { meetings } from '#catalogue/tables/meetings.ts';
 import { isHeld } from '#catalogue/tables/views.ts';
-import type { ExportSettings, ExportWriter } from '../format.ts';
+import type { ExportWriter, WriterSettings } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openRemovals } from '../output/removals.ts';
-import type { ExportSummary } from '../summary.ts';
 import { exportedTables, selectTables, type TableRow } from './selected-tables.ts';
 
 /** Writes one table to a file of the folder. */
@@ -15,43 +13,20 @@ export type TableFile = (table: Table, db: DatabaseSync, folder: OutFolder) => P
 
 export async function tabularWriter(
   folder: OutFolder,
-  settings: ExportSettings,
+  settings: WriterSettings,
   writeTable: TableFile,
 ): Promise<ExportWriter> {
-  const itemCounts = new Map<string, number>();
-  let superseded: string[] = [];
-  let isIncremental = false;
+  const ids: string[] = [];
   const removals = openRemovals(folder);
   return {
-    async add({ record, changed }) {
-      itemCounts.set(record.id, record.items.filter(({ id }) => changed?.has(id) ?? true).length);
-      isIncremental = changed !== null;
-    },
+    add: async ({ record }) => void ids.push(record.id),
     remove: removals.add,
-    async finish(catalogue) {
-      using db = selectTables(await catalogue(), [...itemCounts.keys()], settings);
+    async finish() {
+      using db = selectTables(settings.catalogue, ids, settings);
       for (const table of exportedTables) await writeTable(table, db, folder);
-      superseded = supersededIn(db);
-      // An earlier export may have had the draft.
-      if (isIncremental) for (const document of superseded) await removals.add({ document, items: [], whole: true });
       await removals.finish();
     },
-    seal: async (summary) =>
-      withoutVersions(
-        { ...summary, removed: summary.removed + (isIncremental ? superseded.length : 0) },
-        superseded.flatMap((id) => itemCounts.get(id) ?? []),
-      ),
   };
-}
-
-export const supersededIn = (db: DatabaseSync): string[] =>
-  rowsOf<{ id: string }>(db, 'SELECT id FROM superseded ORDER BY id').map(({ id }) => id);
-
-/** Takes the number of items in each version that was left out. */
-export function withoutVersions(summary: ExportSummary, itemCounts: readonly number[]): ExportSummary {
-  if (itemCounts.length === 0) return summary;
-  const items = itemCounts.reduce((rest, count) => rest - count, summary.items);
-  return { ...summary, documents: summary.documents - itemCounts.length, items, superseded: itemCounts.length };
 }
 
 /** The FROM and WHERE clauses. In the catalogue, a paper has a row in `meetings` only to own its text. */

@@ -99,7 +99,6 @@ const passageSchema = {
 export const typesense: ExportFormat = {
   name: 'typesense',
   summary: 'Typesense documents, one per item, with the collection schema',
-  publicByDefault: true,
   isSearchFeed: true,
   async open(folder) {
     await folder.put('schema.json', `${JSON.stringify(collectionSchema, null, 2)}\n`);

@@ -5,8 +5,8 @@ import { revisionOf } from '#catalogue/live/snapshot.ts';
 import { catalogueFileOrTemporary, modelCatalogueFile, publicCatalogueFile } from '#catalogue/location.ts';
 import { openBoundary, protectForModel } from '#catalogue/protection/boundary.ts';
 import type { Archive } from '#pipeline/jobs/review/corrections/save.ts';
+import { type Lacking, lackingIn } from '#pipeline/public/missing.ts';
 import type { Checked, Protect } from '#pipeline/public/protected-store.ts';
-import { type Lacking, lackingIn } from '#pipeline/public/unanswered.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { CatalogueNotReady } from './catalogue-status.ts';
 import type { Catalogue } from './context.ts';
@@ -94,7 +94,7 @@ export function openLiveCatalogue(archive: Archive, address: string, named: stri
     read: (use) => read(false, use),
     revision: async () => `${await read(false, generationOf)} ${revisionOf(fileOf(false))}`,
   });
-  let lacking: Lacking = { unanswered: 0, behind: 0, damaged: 0 };
+  let lacking: Lacking = { unanswered: 0, outdated: 0, damaged: 0 };
   const counts = new WeakMap<Checked, Lacking>();
   const protect: Protect = async (id) => {
     const result = await boundary(id);

@@ -6,8 +6,8 @@ import {
   modelCatalogueFile,
   publicCatalogueFile,
 } from '#catalogue/location.ts';
+import { lackingIn } from '#pipeline/public/missing.ts';
 import type { Protect, ProtectedStore } from '#pipeline/public/protected-store.ts';
-import { lackingIn } from '#pipeline/public/unanswered.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { Catalogue } from './context.ts';
@@ -41,15 +41,17 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
     return updateFromLogs(store, file, ids ?? [], (only) => updater.update({ file, only }));
   }
 
-  const check = async (id: string | null | undefined, isSearch = false): Promise<ProtectedStore> => {
+  const check: Protect = async (id) => {
     const { localBoundary } = await import('#catalogue/protection/local.ts');
     boundary ??= localBoundary(store, { ...options, update: updateForCheck });
-    const result = await boundary(id);
-    // Other outputs count the unanswered and the damaged documents themselves.
-    if (id === undefined)
-      options.onLacking?.({ ...lackingIn(result.checked), ...(!isSearch && { unanswered: 0, damaged: 0 }) });
-    return result;
+    return boundary(id);
   };
+  /** An output tells by itself what it lacks. */
+  async function checkForSearch(): Promise<ProtectedStore> {
+    const result = await check();
+    options.onLacking?.(lackingIn(result.checked));
+    return result;
+  }
   async function updatedFull(): Promise<string> {
     const [before, only] = [full, reported && [...reported]];
     reported = undefined;
@@ -59,7 +61,7 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   }
   async function updatedPublic(): Promise<string> {
     const file = publicCatalogueFile(catalogueFileOf(store, named));
-    shown ??= check(undefined, true).then(({ checked }) => updater.updateForRead({ file, public: checked }));
+    shown ??= checkForSearch().then(({ checked }) => updater.updateForRead({ file, public: checked }));
     return shown;
   }
   async function currentFile(isPublic: boolean): Promise<string> {
@@ -69,7 +71,7 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
   }
   const file = (): string => catalogueFileOrTemporary(store, named);
   return {
-    protect: (id) => check(id),
+    protect: check,
     file,
     customFile: () => options.catalogue,
     currentFile,
@@ -79,7 +81,8 @@ export function openLocalCatalogue(store: Store, options: ArchiveOptions): Local
     },
     async forModel() {
       const { protectForModel } = await import('#catalogue/protection/boundary.ts');
-      const { checked } = protectForModel(await check(undefined));
+      const { checked } = protectForModel(await check());
+      options.onLacking?.({ ...lackingIn(checked), damaged: 0 });
       const own = await updater.updateForRead({ file: modelCatalogueFile(file()), public: checked });
       return { checked, file: own, read: (use) => readCurrent(own, true, use) };
     },

@@ -1,7 +1,7 @@
 // The options of an Archive that has no live catalogue.
 import type { Inheritance } from '#catalogue/protection/inherit.ts';
 import type { OnReadAgain } from '#catalogue/protection/read-again.ts';
-import type { Lacking } from '#pipeline/public/unanswered.ts';
+import type { Lacking } from '#pipeline/public/missing.ts';
 import type { Warning } from '../tasks/warning.ts';
 import type { TimedUpdate } from './context.ts';
 
@@ -34,6 +34,6 @@ export interface ArchiveOptions {
   /** Called when the store is opened, if it waits for `minutebook upgrade`. */
   readonly onUpgradeDue?: (() => void) | undefined;
   readonly onReadAgain?: OnReadAgain;
-  /** Called after each privacy check for a public output, with what that output lacks. */
+  /** Called after each privacy check for a public search, with what that lacks. */
   readonly onLacking?: (lacking: Lacking) => void;
 }

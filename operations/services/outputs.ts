@@ -19,7 +19,7 @@ const pauses = {
   /** Between looks at the logs. The changes of this time are one batch. S3 providers charge for each listing. */
   folder: 3_000,
   s3: 10_000,
-  /** After a failure, unless more changes. It doubles with each further one. */
+  /** After a failure, unless more changes. */
   retry: 30_000,
   /** Before a process without work ends. */
   idle: 300_000,
@@ -33,8 +33,8 @@ interface Lane {
   /** When everything is next compared, whatever the logs say. */
   due: number;
   used: number;
-  /** Runs that have failed in a row. */
-  failures: number;
+  /** When it is tried again, if the last run has failed. */
+  retry?: number | undefined;
   child?: Child<PublisherMethods> | undefined;
   running?: Promise<void> | undefined;
 }
@@ -43,7 +43,7 @@ export class Outputs {
   readonly #context: ServiceContext;
   readonly #builds: Builds;
   readonly #log: Log;
-  readonly #lanes: Lane[] = outputKind.options.map((kind) => ({ kind, due: 0, used: 0, failures: 0 }));
+  readonly #lanes: Lane[] = outputKind.options.map((kind) => ({ kind, due: 0, used: 0 }));
   #timer: NodeJS.Timeout | undefined;
   #places: { readonly listing: string; readonly all: readonly Place[] } | undefined;
   #error: string | undefined;
@@ -89,7 +89,11 @@ export class Outputs {
         changes,
         own.map(({ id, options }) => [id, options]),
       );
-      if (own.length > 0 && !closing.aborted && (seen !== lane.seen || Date.now() >= lane.due)) {
+      if (
+        own.length > 0 &&
+        !closing.aborted &&
+        (seen !== lane.seen || Date.now() >= Math.min(lane.due, lane.retry ?? lane.due))
+      ) {
         lane.seen = seen;
         lane.running = this.#write(lane).finally(() => {
           [lane.running, lane.used] = [undefined, Date.now()];
@@ -104,7 +108,10 @@ export class Outputs {
     const followsLogs = Date.now() < lane.due;
     if (!followsLogs) lane.due = Date.now() + listingInterval;
     const retry = (): void => {
-      lane.due = Math.min(lane.due, Date.now() + pauses.retry * 2 ** lane.failures++);
+      const time = Date.now() + pauses.retry;
+      // Only the first attempt lists everything, because a failure may last.
+      if (lane.retry === undefined) lane.due = Math.min(lane.due, time);
+      lane.retry = time;
     };
     try {
       if (!lane.child?.isAlive()) lane.child = forkChild<PublisherMethods>(programPath('publisher'), { exitError });
@@ -115,7 +122,7 @@ export class Outputs {
         for (const { isNew, message, ...problem } of problems)
           if (isNew) this.#log.warn({ place, ...problem }, message);
       if (results.some(({ state }) => state === 'failed')) retry();
-      else lane.failures = 0;
+      else lane.retry = undefined;
       const isShown = results.some(({ place, state }) => place === this.#context.site && state === 'updated');
       // It fails if a user has started a build meanwhile.
       if (isShown) await this.#builds.renewSite().catch(() => undefined);

@@ -2,10 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { hasSiteState, siteFiles } from '#exports/site/folder/site-folder.ts';
-import type { Checked } from '#pipeline/public/protected-store.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { MinutebookError } from '#pipeline/system/errors.ts';
 import { temporaryPrefix } from '#pipeline/system/temporary-folders.ts';
 import type { OutputKind, Place } from '#schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
@@ -21,29 +19,21 @@ export interface Written extends Pick<Attempt, 'count' | 'problems'> {
 
 interface Writing {
   readonly signal: AbortSignal;
-  /** Undefined for an output that has everything. */
-  readonly checked: Checked | undefined;
   /** Neither the store nor the output is to be listed. */
   readonly followsLogs: boolean;
 }
 
 interface Kind {
   /** A value that differs if the output has lost something. */
-  ask(store: Store, output: Place, signal: AbortSignal): Promise<unknown>;
+  ask?(store: Store, output: Place, signal: AbortSignal): Promise<unknown>;
+  /** The user has moved, deleted or replaced it. An emptied bucket or index is filled again instead. */
+  isGone?(store: Store, output: Place): Promise<boolean>;
   write(context: TaskContext, output: Place, writing: Writing): Promise<Written>;
 }
 
 const problems = () => import('./output-problems.ts');
 
-/** A folder may be on a drive that is not connected, or a preview that was thrown away. */
-export function requireFolder({ kind, place, last }: Place): void {
-  if (kind === 'index' || isS3Address(place) || hasSiteState(place)) return;
-  if (kind === 'site')
-    throw new MinutebookError('bad_args', 'The website is no longer there. Publish it again, or remove this output.');
-  // A server remembers its dataset before there is a folder.
-  if (last?.count)
-    throw new MinutebookError('bad_args', 'The dataset is no longer there. Export it again, or remove this output.');
-}
+const lacksFolder = (place: string): boolean => !isS3Address(place) && !hasSiteState(place);
 
 async function listFiles(store: Store, { place }: Place): Promise<unknown> {
   const { openDestination } = await import('#exports/dataset/dataset.ts');
@@ -51,6 +41,7 @@ async function listFiles(store: Store, { place }: Place): Promise<unknown> {
 }
 
 const site: Kind = {
+  isGone: async (_, { place }) => lacksFolder(place),
   ask: async (store, output) =>
     isS3Address(output.place)
       ? listFiles(store, output)
@@ -70,16 +61,36 @@ const site: Kind = {
   },
 };
 
+const writeExport: Kind['write'] = async (context, { place, options }, { signal, followsLogs }) => {
+  const { exportRecords } = await import('../tasks/output/export.ts');
+  const input = parseInput(exportRecords.input, { ...options, out: place, remember: false });
+  const summary = await exportRecords.run(context, input, { signal, isRepeated: true, trustsNotes: followsLogs });
+  const { dataset, documents } = summary;
+  const skipped = {
+    code: 'partial',
+    message: 'Some documents could not be written. problems.ndjson gives the reasons.',
+  };
+  return {
+    count: dataset?.meetings ?? documents,
+    problems: [...(await problems()).problemsOfEntries(summary), ...(summary.skipped ? [skipped] : [])],
+    isSame: dataset && dataset.written + dataset.deleted === 0,
+    isComplete: !summary.outdated,
+  };
+};
+
 const dataset: Kind = {
+  // A server remembers its dataset before there is a folder.
+  isGone: async (_, { place, last }) => lacksFolder(place) && !!last?.count,
   ask: listFiles,
-  async write(context, { place, options }, { signal, checked, followsLogs }) {
-    const { exportRecords } = await import('../tasks/output/export.ts');
-    const input = parseInput(exportRecords.input, { ...options, out: place, remember: false });
-    const summary = await exportRecords.run(context, input, { signal, isRepeated: true, trustsNotes: followsLogs });
-    const { meetings = 0, written = 0, deleted = 0 } = summary.dataset ?? {};
-    const found = (await problems()).problemsOfData(summary, checked);
-    return { count: meetings, problems: found, isSame: written + deleted === 0, isComplete: !summary.outdated };
+  write: writeExport,
+};
+
+const exported: Kind = {
+  async isGone(store, { place, options }) {
+    const { holdsPublicExport } = await import('#exports/output/presence.ts');
+    return !(await holdsPublicExport(store, place, String(options.to)));
   },
+  write: writeExport,
 };
 
 const index: Kind = {
@@ -87,15 +98,15 @@ const index: Kind = {
     const { askIndex, push } = await import('../tasks/output/push.ts');
     return askIndex(parseInput(push.input, options), signal);
   },
-  async write(context, { options }, { signal, checked }) {
+  async write(context, { options }, { signal }) {
     const { push } = await import('../tasks/output/push.ts');
     const summary = await push.run(context, parseInput(push.input, { ...options, remember: false }), {
       signal,
       isRepeated: true,
     });
-    const found = (await problems()).problemsOfData(summary, checked);
+    const found = (await problems()).problemsOfEntries(summary);
     return { count: summary.documents, problems: found, isComplete: !summary.outdated };
   },
 };
 
-export const outputKinds: Readonly<Record<OutputKind, Kind>> = { dataset, index, site };
+export const outputKinds: Readonly<Record<OutputKind, Kind>> = { dataset, index, site, export: exported };

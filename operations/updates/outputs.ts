@@ -1,15 +1,14 @@
 // Writes the remembered outputs whose inputs have changed, or that no longer hold what was written.
-import fs from 'node:fs';
-import { siteVersion } from '#exports/site/version.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import { type OutputKind, outputKind, type Place, type PlaceResult } from '#schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
 import type { Call } from '../tasks/task.ts';
-import { internalInputs, publicInputs } from './inputs.ts';
+import { internalInputs, publicInputs, stampOf } from './inputs.ts';
 import { lockOutput } from './lock.ts';
-import { outputKinds, requireFolder, type Written } from './output-kinds.ts';
-import { changePlace, digestOf, isPaused, readPlaces } from './places.ts';
+import { outputKinds, type Written } from './output-kinds.ts';
+import { changePlace, deviceOf, digestOf, forgetPlace, isPaused, readPlaces } from './places.ts';
 import { type Attempt, failedWith, joinResults, pausedResult, saveResult } from './results.ts';
 
 export interface PlaceHooks {
@@ -49,35 +48,59 @@ export async function updateEachOutput(
     if (check === undefined) [check, isFresh] = [context.protectAll(), true];
     return publicInputs(await check);
   }
-  async function attempt(output: Place): Promise<Outcome> {
-    const { options, logo } = output;
-    const { ask, write } = outputKinds[outputKind.parse(output.kind)];
-    requireFolder(output);
-    const logoTime = typeof options.logo === 'string' && fs.statSync(options.logo, { throwIfNoEntry: false })?.mtimeMs;
-    const stamp = digestOf(siteVersion, options, logo, logoTime, await inputsOf(output));
-    const held = async (): Promise<string[]> => (followsLogs ? [] : [digestOf(await ask(store, output, signal))]);
+  /** Null if it is gone, and has been forgotten. */
+  async function attempt(output: Place): Promise<Outcome | null> {
+    const { ask, isGone, write } = outputKinds[outputKind.parse(output.kind)];
+    if (await isGone?.(store, output)) {
+      // Another run may be writing it for the first time.
+      await using _lock = await lockOutput(store, output, signal);
+      if (await isGone?.(store, output)) return await forget(store, output);
+    }
+    const stamp = stampOf(output, await inputsOf(output));
+    const held = async (): Promise<string[]> =>
+      followsLogs || !ask ? [] : [digestOf(await ask(store, output, signal))];
     if (!force && output.stamps.includes(stamp) && (await held()).every((each) => output.stamps.includes(each)))
       return { state: 'unchanged', count: output.last?.count ?? 0, problems: [] };
     onPlace?.(output);
     await using _alarm = alarmIfSlow(store, output);
     await using _lock = await lockOutput(store, output, signal);
-    const checked = options.all ? undefined : (await check)?.checked;
-    const writing = write({ ...context, protectAll }, output, { signal, checked, followsLogs });
+    const writing = write({ ...context, protectAll }, output, { signal, followsLogs });
     const { problems, isComplete, ...written } = await writing.finally(() => {
       isFresh = false;
     });
     const stamps = isComplete ? [stamp, ...(await held())] : [];
-    return { state: 'updated', ...written, stamps, problems: problems.map((problem) => ({ ...problem, stamp })) };
+    // A server always has uploads on their way.
+    const lasting = problems.filter(({ code }) => !followsLogs || !['unread', 'unfinished-import'].includes(code));
+    return { state: 'updated', ...written, stamps, problems: lasting.map((problem) => ({ ...problem, stamp })) };
   }
   const outputs = (await readPlaces(store)).places.filter((place) => kinds.some((kind) => kind === place.kind));
-  return Array.fromAsync(outputs, async (output) => {
+  const results = await Array.fromAsync(outputs, async (output) => {
     if (isPaused(store, output)) return pausedResult(output);
-    const result: Outcome = await attempt(output).catch((error: unknown) => ({ ...failedWith(error), stamps: [] }));
+    const result: Outcome | null = await attempt(output).catch((error: unknown) => ({
+      ...failedWith(error),
+      stamps: [],
+    }));
     signal.throwIfAborted();
+    if (result === null) return { ...pausedResult(output), state: 'forgotten' as const, problems: [forgotten] };
     const saved = await saveResult(store, output, result);
     const before = earlier.find(({ id }) => id === output.id);
     return joinResults(before, result.isSame && !force ? { ...saved, state: 'unchanged' } : saved);
   });
+  return [...earlier.filter(({ state }) => state === 'forgotten'), ...results];
+}
+
+const forgotten = {
+  code: 'gone',
+  message: 'It was moved, deleted or replaced, so later masks do not reach it.',
+  advice: 'If a copy is public, delete that and write the output again.',
+  isNew: true,
+};
+
+async function forget(store: Store, { id, place, device }: Place): Promise<null> {
+  if (device !== undefined && device !== deviceOf(place))
+    throw new MinutebookError('bad_args', 'Its drive is not connected. Connect it, or remove this output.');
+  await forgetPlace(store, id);
+  return null;
 }
 
 /** With the wait for its batch, a change has then taken about a minute. */

@@ -2,6 +2,7 @@
 //
 //   updates/places/<id>/<revision>.json
 import { hash } from 'node:crypto';
+import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { readRevision, revise } from '#pipeline/store/objects/revisions.ts';
@@ -23,6 +24,13 @@ export const idOf = ({ kind, place }: Pick<Place, 'kind' | 'place'>): string => 
 export function homeOf(store: Store, place: string): Place['home'] {
   if (!isS3Address(store.place)) return { store: realPath(store.place) };
   return { store: store.place, ...(path.isAbsolute(place) && { machine: os.hostname() }) };
+}
+
+/** Of a local path, or of the nearest folder around it that exists. */
+export function deviceOf(place: string): number | undefined {
+  if (!path.isAbsolute(place)) return undefined;
+  const found = fs.statSync(place, { throwIfNoEntry: false });
+  return found || path.dirname(place) === place ? found?.dev : deviceOf(path.dirname(place));
 }
 
 /** A copy must not overwrite the website of its original, and a stranger's store must not choose paths or get keys. */
@@ -56,7 +64,7 @@ export const overlaps = (one: string, other: string): boolean => isIn(one, other
 /** A source would import the website's own files, and the website could then no longer be updated. */
 export async function requireNoSiteAt(store: Store, bucket: string): Promise<void> {
   const site = (await readPlaces(store)).places.find(
-    ({ kind, place }) => ['site', 'dataset'].includes(kind) && overlaps(place, bucket),
+    ({ kind, place }) => !isSource({ kind }) && overlaps(place, bucket),
   );
   if (site)
     throw new MinutebookError(
@@ -94,6 +102,7 @@ export async function rememberPlace(store: Store, given: NewPlace): Promise<Plac
         ...given,
         id,
         home,
+        device: isSource(given) ? undefined : deviceOf(given.place),
         added,
         last,
         answer,

@@ -74,6 +74,8 @@ export interface CheckedDocument {
   /** What the full catalogue concludes from file names and folders, which public output lacks. */
   readonly links?: readonly PaperLink[] | undefined;
   readonly isNamedDraft?: boolean;
+  /** Of a file from the web: the words that the addresses of its source share. */
+  readonly sharedParts?: readonly string[] | undefined;
   /** When the import started that first brought its file. Empty if that is unknown. */
   readonly arrival?: string;
   /** Of an earlier version of a meeting: the id of the version that counts. */

@@ -3,9 +3,11 @@
 
 import { closuresOf } from '#extractors/privacy/closures/closures.ts';
 import { asAnswered, pagesOf, uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { documentState, readRecord, readText } from '#pipeline/store/records/repository.ts';
+import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { Attachment, MinutesRecord } from '#schemas/record.ts';
@@ -13,12 +15,13 @@ import { isCleared } from './clearance.ts';
 import { needsReextraction } from './earlier/outdated.ts';
 import { allowedFields } from './fields.ts';
 import { historyFault } from './history.ts';
-import type { Omission } from './left-out.ts';
+import { hasOwnMasks } from './markers.ts';
 import { withMasks } from './masked-facts.ts';
+import type { Absence } from './missing.ts';
 import { openParts } from './open-parts.ts';
 import { type CheckedDocument, type Hold, holdOn, type ProtectedStore } from './protected-store.ts';
 import { restrictionsOf } from './restrictions.ts';
-import { unnamed, withoutAddress, withoutSourceNames } from './source-names.ts';
+import { harmlessTest, maskedInFile, withoutAddress, withSourceNames } from './source-names.ts';
 import { awaitsApproval, standingOf } from './standing.ts';
 import { publicMatches } from './undecided.ts';
 import { withoutUnreviewedBallots } from './unreviewed-ballots.ts';
@@ -32,6 +35,8 @@ export interface PublicView {
   /** If the file is already public: the full record with only what people have hidden. Like `fullText`, it is not public. */
   readonly withoutWording?: () => MinutesRecord;
   readonly answer?: PublicationAnswer | undefined;
+  /** A mask has taken its file's name, or a web address. */
+  readonly hidesNames?: boolean | undefined;
 }
 
 /** The full record that a view was made from. It is not public. */
@@ -48,22 +53,17 @@ export interface StoredView extends PublicView {
   fullText(): string | null;
   /** The document is withheld until it is extracted again. */
   readonly outdated: boolean;
-  /** Another version of the meeting stands for it, so the public misses nothing. */
-  readonly isSuperseded?: true;
+  /** Why there is no record, unless `withheld` tells. */
+  readonly absence?: Absence;
   /** The document has public parts, but is not cleared for publication. */
   readonly uncleared: boolean;
   /** Its public parts have words that may be a masked name. */
   readonly hasUndecidedMatches?: true;
-  /** Omitted while the document is held. */
-  readonly omission?: Omission;
 }
 
 interface ViewOptions {
-  /**
-   * With `required`, only a document that is cleared for publication has a view. With `assumed`, the others get the view
-   * that they will have once they are cleared, unless their files need approval or have no answer.
-   */
-  readonly clearance?: 'required' | 'assumed' | undefined;
+  /** Only a document that is cleared for publication has a view. */
+  readonly onlyCleared?: boolean | undefined;
   /** For the person who is to approve it: a document that waits for that has its view already. Never for the public. */
   readonly isPreview?: boolean | undefined;
   /** With `isPreview`: so has a version that another has replaced. */
@@ -99,11 +99,18 @@ export async function readCurrentView(
   return ref && loaded && readPublicView(store, loaded.record, ref.version, options);
 }
 
+const absentView = (absence: Absence, withheld: readonly Withheld[] = []): StoredView => ({
+  record: null,
+  absence,
+  withheld,
+  fullText: () => null,
+  outdated: absence === 'outdated',
+  uncleared: false,
+});
+
 function heldView(id: string, hold: Hold): StoredView {
-  if (hold === 'superseded')
-    return { record: null, withheld: [], fullText: () => null, outdated: false, uncleared: false, isSuperseded: true };
   const part: Withheld = { document: id, type: 'document', id, page: null, reason: 'possibly-closed', [hold]: true };
-  return { record: null, withheld: [part], fullText: () => null, outdated: hold === 'outdated', uncleared: false };
+  return absentView(hold, hold === 'superseded' ? [] : [part]);
 }
 
 export type WithheldParts = Omit<StoredView, 'record'>;
@@ -119,7 +126,7 @@ async function readView(
   store: Store,
   record: MinutesRecord,
   version: string,
-  { clearance, isPreview, text: given }: ViewOptions,
+  { onlyCleared = false, isPreview, text: given }: ViewOptions,
   hold: Hold | null,
   document: Partial<CheckedDocument>,
 ): Promise<StoredView> {
@@ -128,42 +135,27 @@ async function readView(
   if (fault) return heldView(record.id, fault);
   const { answer } = document;
   const standing = standingOf(document, { isApproved: isCleared(record) });
-  const omission = (shown: MinutesRecord | null, isWaiting = false): Omission => ({
-    items: record.items.length - (shown?.items.length ?? 0),
-    answer,
-    awaitsApproval: isWaiting,
-  });
-  if (awaitsApproval(standing) && !isPreview) {
-    const uncleared = clearance === 'required' && answer !== undefined;
-    return {
-      record: null,
-      withheld: [],
-      fullText: () => null,
-      outdated: false,
-      uncleared,
-      omission: omission(null, true),
-    };
-  }
+  if (awaitsApproval(standing) && !isPreview)
+    return { ...absentView(standing.reason as Absence), uncleared: onlyCleared && answer !== undefined };
   const isAlreadyPublic = answer === 'already-public';
   const source = isAlreadyPublic ? await withoutWording(store, record) : asAnswered(record, answer);
   const bytes = given === undefined && (await orCorruption(readText(store, record, version)));
   const text = given ?? (bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : null);
-  const { record: shown, withheld } = publicView(source, text);
+  const isShared = !!record.file.part && inputsOfVersion(version) !== null;
+  const quotes = isShared ? await maskedInFile(store, record.file.sha256, isAlreadyPublic) : [];
+  const { record: shown, withheld, hidesNames } = publicView(source, text, { quotes, shared: document.sharedParts });
   const view = {
     record: shown,
     withheld,
+    hidesNames,
     answer,
     fullText: () => text,
     outdated: false,
     uncleared: shown !== null && standing.state !== 'public',
-    omission: omission(shown),
     ...(publicMatches(source).length > 0 && { hasUndecidedMatches: true as const }),
     ...(isAlreadyPublic && { withoutWording: () => source }),
   };
-  if (shown === null || clearance === undefined) return view;
-  if (clearance === 'required' && view.uncleared)
-    return { ...view, record: null, withheld: [], omission: omission(null) };
-  return { ...view, record: await withoutSourceNames(store, shown, isAlreadyPublic) };
+  return onlyCleared && view.uncleared ? { ...view, record: null, withheld: [], absence: 'not-cleared' } : view;
 }
 
 /** True if `publicView` withholds the whole document. It is much quicker than taking that view. */
@@ -171,10 +163,16 @@ export function isWithheld(record: MinutesRecord): boolean {
   return reasonToWithhold(record, closuresOf(record, null)) !== null;
 }
 
+interface OfFile {
+  /** Those of the masks in all meetings of a volume. */
+  readonly quotes?: readonly string[];
+  readonly shared?: readonly string[] | undefined;
+}
+
 /** The part of `readPublicView` that needs no store. A record with masks is withheld without its canonical `text`. */
-export function publicView(record: MinutesRecord, text: string | null = null): PublicView {
+export function publicView(record: MinutesRecord, text: string | null = null, ofFile: OfFile = {}): PublicView {
   const document = record.id;
-  const { documentReason: reason, itemReasons, isClosed, mask } = restrictionsOf(record, text);
+  const { documentReason: reason, itemReasons, isClosed, mask, hasClosed, maskedText } = restrictionsOf(record, text);
   const unchecked = uncheckedPages(record);
   if (reason !== null) {
     const pages = because(reason === 'possibly-closed' ? unchecked : []);
@@ -203,11 +201,26 @@ export function publicView(record: MinutesRecord, text: string | null = null): P
   const masked = hasMasks ? withMasks(open, text ?? '', mask) : open;
   const hidesAny = itemReasons.size > 0 || withheldIds.size > 0;
   const shown = allowedFields(hidesAny ? withoutAddress(masked) : masked, 'record', { mask, withheldIds });
-  return {
-    // A file's name may abbreviate a masked name. An extract is named after its item, often in other words.
-    record: hasMasks || (record.items.length > 0 && open.items.length === 0) ? unnamed(shown) : shown,
-    withheld: [...items, ...attachments(record.attachments)],
-  };
+  const withheld = [...items, ...attachments(record.attachments)];
+  // An extract is named after its item, often in other words.
+  if (record.items.length > 0 && open.items.length === 0) return { record: withSourceNames(shown), withheld };
+  const { quotes = [], shared = [] } = ofFile;
+  if (!hasMasks && !hasOwnMasks(record) && quotes.length === 0) return { record: shown, withheld };
+  const { masks = [], maskedQuotes = [] } = record.review ?? {};
+  const isHarmless = harmlessTest(shown, {
+    masked: [...quotes, ...maskedQuotes, ...masks.map((span) => sliceOf(text ?? '', span))],
+    text: hasClosed ? '' : maskedText(),
+    shared,
+    origin: URL.parse(record.supplied?.sourceUrl ?? '')?.origin,
+    isDateMasked: shown.meeting.date !== record.meeting.date,
+  });
+  let hidesNames = false;
+  const named = withSourceNames(shown, (name) => {
+    const isKept = isHarmless(name);
+    hidesNames ||= !isKept;
+    return isKept;
+  });
+  return { record: named, withheld, hidesNames };
 }
 
 function because(pages: readonly number[]): Pick<Withheld, 'uncheckedPages'> {

@@ -24,7 +24,7 @@ it('imports minutes, and then finds and exports their items', async () => {
 
   expect(await run('search', `"${titles[1]}"`)).toContain(expected.meeting.date);
 
-  await run('export', '--to', 'csv', '--out', path.join(folder, 'tables'));
+  await run('export', '--to', 'csv', '--all', '--out', path.join(folder, 'tables'));
   const items = fs.readFileSync(path.join(folder, 'tables', 'items.csv'), 'utf8');
   expect(items).toContain(titles[0]);
   expect(items).toContain(titles[1]);

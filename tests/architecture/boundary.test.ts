@@ -75,7 +75,7 @@ it('has every user of the boundary in the list of ways out', () => {
   const uses = (file: SourceFile): boolean =>
     /^(?:apps|assist|exports|operations|learning|evaluation)$/.test(file.room) &&
     (importsOf(file).some(({ target }) => /protection\/(?:boundary|local)|protected-store|public-pdf/.test(target)) ||
-      /\b(?:protectAll|read(?:Public|Current)View|hasPublicView: true)\b|\.protect\b|\{ store, protect \}|, protect(?:,| \} =| \}:)/.test(
+      /\b(?:protectAll|read(?:Public|Current)View|readPublicEntry|hasPublicView: true)\b|\.protect\b|\{ store, protect \}|, protect(?:,| \} =| \}:)/.test(
         file.text,
       ));
   const showNoText = [
@@ -96,13 +96,12 @@ it('has every user of the boundary in the list of ways out', () => {
     // It only says whether a mask keeps a followed search off the website.
     'operations/tasks/news.ts',
     'operations/tasks/publication/standings.ts',
+    'operations/tasks/publication/unpublished.ts',
     'operations/tasks/store/remove.ts',
     'operations/tasks/upgrade.ts',
     'operations/tasks/versions.ts',
     'operations/updates/held-meetings.ts',
     'operations/updates/inputs.ts',
-    'operations/updates/output-kinds.ts',
-    'operations/updates/output-problems.ts',
     'operations/updates/outputs.ts',
     'operations/updates/take-downs.ts',
   ];

@@ -128,7 +128,7 @@ describe('the command line', () => {
     const run = (...args: string[]) => minutebook([...args, '--store', store]);
     const out = path.join(path.dirname(store), 'export');
     await run('bodies', 'rename', 'Fjendtlig', 'Venlig');
-    await run('export', '--to', 'csv', '--out', out, '--from', '2020');
+    await run('export', '--to', 'csv', '--all', '--out', out, '--from', '2020');
     expect(fs.readFileSync(path.join(out, 'bodies.csv'), 'utf8')).toContain('Venlig');
     await run('bodies', 'undo');
     expect((await run('bodies')).stdout).toContain('Fjendtlig · Klithede Kommune');

@@ -62,7 +62,7 @@ it('counts nothing of a paper, asks about a doubtful one, and changes its kind e
   expect(JSON.stringify(await json('search', 'roof'))).toContain('7,800');
 
   const out = path.join(newFolder(), 'out');
-  await json('export', '--to', 'ndjson', '--out', out);
+  await json('export', '--to', 'ndjson', '--all', '--out', out);
   const exported = fs.globSync('**/records*.ndjson', { cwd: out }).flatMap((name) =>
     fs
       .readFileSync(path.join(out, name), 'utf8')
@@ -73,7 +73,7 @@ it('counts nothing of a paper, asks about a doubtful one, and changes its kind e
   expect(exported.flatMap(({ items }) => items.flatMap(({ decisions }) => decisions))).toHaveLength(1);
 
   const tables = path.join(newFolder(), 'tables');
-  await json('export', '--to', 'csv', '--out', tables);
+  await json('export', '--to', 'csv', '--all', '--out', tables);
   const table = (name: string) => fs.readFileSync(path.join(tables, name), 'utf8');
   expect(table('meetings.csv').trim().split('\n').slice(1)).toEqual([expect.stringContaining('2024-03-12')]);
   expect(table('items.csv')).toContain('Hedge');

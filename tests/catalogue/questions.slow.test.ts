@@ -122,7 +122,7 @@ it.each(views.map(({ name }) => name).filter((name) => !doubts.includes(name)))(
 
 it('lists a counted sum without a decision on a last sheet of the workbook, and not among the amounts', async () => {
   const file = path.join(folder, 'town.xlsx');
-  await minutebook(['export', '--to', 'xlsx', '--out', file, '--store', store]);
+  await minutebook(['export', '--to', 'xlsx', '--all', '--out', file, '--store', store]);
   const sheets = await readExcelFile(file);
   expect(sheets.filter(({ data }) => data.flat().includes(12_000)).map(({ sheet }) => sheet)).toEqual([
     'Totals',

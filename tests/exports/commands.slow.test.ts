@@ -94,7 +94,7 @@ describe('minutebook changes', () => {
 
 describe('minutebook export', () => {
   it('writes a folder that tells what is in it, and replaces an earlier one', async () => {
-    const args = ['export', '--store', store, '--to', 'ndjson', '--out', out('ndjson'), '--json', '--quiet'];
+    const args = ['export', '--store', store, '--to', 'ndjson', '--all', '--out', out('ndjson'), '--json', '--quiet'];
     const first = await minutebook(args);
     expect({ code: first.code, stderr: first.stderr }).toEqual({ code: 0, stderr: '' });
     expect(JSON.parse(first.stdout)).toEqual(
@@ -107,7 +107,7 @@ describe('minutebook export', () => {
   });
 
   it('takes only what the filters let through', async () => {
-    const args = ['export', '--store', store, '--to', 'ndjson', '--out', out('filtered'), '--json', '--quiet'];
+    const args = ['export', '--store', store, '--to', 'ndjson', '--all', '--out', out('filtered'), '--json', '--quiet'];
     const { stdout } = await minutebook([...args, '--from', '2024-03-01', '--until', '2024-03-03', '--language', 'en']);
     expect(JSON.parse(stdout)).toMatchObject({ documents: 3, passed: documents - 3 });
   });

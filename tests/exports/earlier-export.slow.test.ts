@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import type { Selection } from '#exports/export.ts';
 import { exportStore } from '#exports/export.ts';
 import { exportFormats } from '#exports/formats.ts';
 import { exportWorkbookFile } from '#exports/office/workbook-file.ts';
-import type { Selection } from '#exports/selection/documents.ts';
 import { hashesBelow } from '../apps/command.ts';
 import { withBoundary } from '../protected.ts';
 import { emptyFolder, newCatalogue, removeFolders, selection } from './exporting.ts';
@@ -21,7 +21,6 @@ function exportTo(out: string, name: string, more: Partial<Selection> = {}, from
   return (out.endsWith('.xlsx') ? exportWorkbookFile : exportStore)({
     ...{ ...withBoundary(from), catalogue: newCatalogue(), format, out, selection: { ...selection, ...more } },
     ...{ settings: { baseUrl: 'https://example.org/' }, signal: new AbortController().signal },
-    onDocument: () => undefined,
   });
 }
 
@@ -71,9 +70,9 @@ it("does not take another program's export.json for its own", async () => {
 });
 
 it.each([
-  ['in its place', '', 'csv', { onlyPublic: true }, {}, /Add --public/],
-  ['in a folder inside it', 'more/tables', 'csv', { onlyPublic: true }, {}, /Add --public/],
-  ['as a workbook inside it', 'all.xlsx', 'xlsx', { onlyPublic: true }, {}, /Add --public/],
+  ['in its place', '', 'csv', { onlyPublic: true }, {}, /Leave out --all/],
+  ['in a folder inside it', 'more/tables', 'csv', { onlyPublic: true }, {}, /Leave out --all/],
+  ['as a workbook inside it', 'all.xlsx', 'xlsx', { onlyPublic: true }, {}, /Leave out --all/],
   ['without approval', '', 'csv', { onlyPublic: true, onlyCleared: true }, { onlyPublic: true }, /Add --cleared/],
 ])('adds nothing to a public export %s', async (_, place, format, first, second, advice) => {
   const out = emptyFolder();

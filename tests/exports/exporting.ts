@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
+import type { Selection } from '#exports/export.ts';
 import { type ExportSummary, exportStore } from '#exports/export.ts';
 import type { ExportSettings } from '#exports/format.ts';
 import { exportFormats } from '#exports/formats.ts';
-import type { Selection } from '#exports/selection/documents.ts';
 import { everything } from '#exports/selection/filter.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { withBoundary } from '../protected.ts';
@@ -71,7 +71,6 @@ export async function exported(
     },
     out,
     signal: new AbortController().signal,
-    onDocument: () => undefined,
   });
   const files = filesIn(out);
   return {

@@ -1,6 +1,5 @@
 import { afterAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { openChangeFeed } from '#exports/changes/feed.ts';
 import { exportLimits } from '#exports/limits.ts';
 import { settings } from '#exports/meilisearch/meilisearch.ts';
 import { meetingFields, searchDocument } from '#exports/search/item-document.ts';
@@ -92,13 +91,17 @@ describe('a feed for OpenSearch', async () => {
 });
 
 /** From one version of a record to the next, as an index sees it: closed, altered, removed and untouched items. */
-async function altered(): Promise<{ store: Store; cursor: string; document: string }> {
+async function altered(
+  format = 'opensearch',
+  onlyPublic = true,
+): Promise<{ store: Store; cursor: string; document: string }> {
   const before = inventedRecord('a', {
     items: ['1', '2', '3', '4'].map((n) => item(`i${n}`, `Item ${n}`)),
     issues: [],
   });
-  const store = await storeOf([before, inventedRecord('gone'), inventedRecord('untouched')]);
-  const cursor = await openChangeFeed(store).head();
+  const untouched = inventedRecord('untouched', { meeting: { ...before.meeting, date: '2001-02-03' } });
+  const store = await storeOf([before, inventedRecord('gone'), untouched]);
+  const { cursor } = (await exported(store, format, { onlyPublic })).summary;
   const items = before.items.slice(0, 3).map((one) => {
     if (one.id === 'i1') return { ...one, title: 'Item 1, altered' };
     return one.id === 'i2' ? { ...one, public: false } : one;
@@ -113,7 +116,7 @@ describe('what changed since a cursor', () => {
     const { store, cursor, document } = await altered();
     const { files } = await exported(store, 'opensearch', { onlyPublic: true, since: cursor });
     const { indexed, deleted } = readBulk(parts(files, /^bulk-/));
-    expect([...indexed.keys()]).toEqual([`${document}_i1`]);
+    expect([...indexed.keys()]).toEqual([`${document}_i1`, `${document}_i3`]);
     const gone = ['i1', 'i2', 'i3'].map((id) => `${idOf('gone')}_${id}`);
     expect(deleted.sort()).toEqual([`${document}_i2`, `${document}_i4`, ...gone].sort());
   });
@@ -126,11 +129,20 @@ describe('what changed since a cursor', () => {
     const typesense = await exported(store, 'typesense', { onlyPublic: true, since: cursor });
     expect(typesense.text('delete-filters.txt')).toBe(`id:[${JSON.parse(meilisearch.text('deleted.json'))}]\n`);
     expect(typesense.text('deleted.ndjson')).toContain(JSON.stringify({ id: expected[0] }));
-    expect(typesense.text('documents-00001.jsonl').trim().split('\n')).toHaveLength(1);
+    expect(typesense.text('documents-00001.jsonl').trim().split('\n')).toHaveLength(2);
+  });
+
+  it('is everything, with every deletion, if the digests of the cursor are lost', async () => {
+    const { store, cursor, document } = await altered();
+    for (const { key } of await Array.fromAsync(store.list('changes/digests/'))) await store.delete(key);
+    const { files } = await exported(store, 'opensearch', { onlyPublic: true, since: cursor });
+    const { indexed, deleted } = readBulk(parts(files, /^bulk-/));
+    expect([...indexed.keys()]).toEqual(expect.arrayContaining([`${document}_i1`, `${idOf('untouched')}_i1`]));
+    expect(deleted).toEqual(expect.arrayContaining([`${document}_i2`, `${document}_i4`, `${idOf('gone')}_i3`]));
   });
 
   it('is for formats of whole documents the documents, and a list of what is gone', async () => {
-    const { store, cursor, document } = await altered();
+    const { store, cursor, document } = await altered('popolo', false);
     const { files, text } = await exported(store, 'popolo', { since: cursor });
     expect([...files.keys()].filter((name) => name.includes('/'))).toEqual([
       `${document.slice(0, 2)}/${document}.json`,

@@ -38,7 +38,6 @@ async function workbookOf(records: MinutesRecord[] | Store, onlyPublic = false) 
     settings: { baseUrl: '', office: 'da' },
     out,
     signal: new AbortController().signal,
-    onDocument: () => undefined,
   });
   return readFileSync(path.join(out, 'minutebook.xlsx'));
 }
@@ -108,7 +107,6 @@ it('writes a workbook to a file, and replaces only its own', async () => {
     settings: { baseUrl: '' },
     out,
     signal,
-    onDocument() {},
   };
   expect(await isWorkbookFile(order)).toBe(true);
   await exportWorkbookFile(order);

@@ -49,5 +49,5 @@ it('tells the reader of an earlier export to remove the draft', async () => {
   await keep(store, approved);
   const { text } = await exported(store, 'csv', { since: cursor });
   expect(idsIn(text('meetings.csv'))).toEqual([approved.id]);
-  expect(JSON.parse(text('removed.ndjson'))).toEqual({ document: draft.id, items: [], whole: true });
+  expect(JSON.parse(text('removed.ndjson'))).toEqual({ document: draft.id, items: ['i1', 'i2'], whole: true });
 });

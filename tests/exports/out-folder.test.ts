@@ -19,14 +19,13 @@ async function write(place: string, content: string): Promise<void> {
   await folder.commit(manifest);
 }
 
-const order = { selection, settings: { baseUrl: 'https://example.org/' }, onDocument: () => undefined };
+const order = { selection, settings: { baseUrl: 'https://example.org/' } };
 const never = new AbortController().signal;
 
 /** A format that gives up in the middle. */
 const failing = (error: Error): ExportFormat => ({
   name: 'failing',
   summary: '',
-  publicByDefault: false,
   async open(folder) {
     const file = await folder.file('half.txt');
     return {

@@ -20,7 +20,7 @@ const core: Level = {
     'privacy/*',
     'exports/pdf/{columns,masked-ink,public}',
     'exports/site/{addresses,extracts,leaks,reimport,revisions,safety,site}',
-    'exports/{answers,changes-with-answers,earlier-export,feeds,hidden-text,public,public-cases,public-masks,push/push,selection}',
+    'exports/{answers,changes-with-answers,earlier-export,entries,feeds,hidden-text,public,public-cases,public-masks,push/push,selection}',
     'pipeline/ocr/{kept-pages,paddle/hidden-words,pictures-of-text,typed-copies,typescripts}',
     'pipeline/formats/{formatted-cases,office/*,revision,style-sheets}',
     'pipeline/transcriptions/{corrected-lines,import,printed-lines,structure}',

@@ -213,7 +213,7 @@ const inputs: Partial<Record<TaskName, () => object[]>> = {
   export: () =>
     exportFormats.flatMap(({ name: to, openPassages, refuses }) => [
       { to, out: out(), [refuses?.public || chance.maybe(0.5) ? 'all' : 'public']: true },
-      ...(openPassages ? [{ to, out: out(), passages: true }] : []),
+      ...(openPassages ? [{ to, out: out(), passages: true, all: true }] : []),
     ]),
   publish: () => [{ out: out(), people: true, pdf: false }],
 };

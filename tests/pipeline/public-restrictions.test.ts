@@ -17,13 +17,13 @@ it('hides a number in an item if only the text outside the items labels it as an
 
 it('gives a document without a clearance no view if one is required, and never serialises the full text', async () => {
   const record = meeting('Broen', { more: { review: review({ clearance: 'lapsed' }) } });
-  const read = async (clearance: 'required' | 'assumed') =>
+  const read = async (onlyCleared: boolean) =>
     readPublicView(await assumeProtected(openMemoryStore(), { [record.id]: { version: '' } }), record, '', {
-      clearance,
+      onlyCleared,
       text: 'Et fortroligt bilag',
     });
-  expect(await read('required')).toMatchObject({ record: null, withheld: [], uncleared: true });
-  const preview = await read('assumed');
+  expect(await read(true)).toMatchObject({ record: null, withheld: [], uncleared: true });
+  const preview = await read(false);
   expect(preview).toMatchObject({ record: { id: record.id }, uncleared: true });
   expect(JSON.stringify(preview)).not.toContain('fortroligt');
 });

@@ -45,6 +45,7 @@ export const waysOut: readonly WayOut[] = [
     name: 'export of pages',
     files: [
       'operations/tasks/output/export.ts',
+      'exports/entries/entries.ts',
       'exports/export.ts',
       'exports/format.ts',
       'exports/page/page-files.ts',
@@ -57,7 +58,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'incremental export',
-    files: ['exports/selection/documents.ts', 'exports/selection/kinds.ts', 'exports/search/placements.ts'],
+    files: ['exports/search/placements.ts'],
     async ask({ cli, folder, readers: { export: reader } }) {
       const out = path.join(folder, 'changes');
       const summary = await cli('export', '--to', 'opensearch', '--since', reader.cursor, '--out', out, '--json');
@@ -71,7 +72,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'passages',
-    files: ['exports/passages/read.ts'],
+    files: [],
     async ask({ cli, folder, readers: { passages: reader } }) {
       const out = path.join(folder, 'passages');
       const options = ['--passages', '--public', '--since', reader.cursor, '--out', out, '--json'];
@@ -126,7 +127,7 @@ export const waysOut: readonly WayOut[] = [
   },
   {
     name: 'search index',
-    files: ['operations/tasks/output/push.ts', 'exports/push/push.ts', 'exports/push/updates.ts'],
+    files: ['operations/tasks/output/push.ts', 'exports/push/push.ts'],
     ask: ({ push }) => push(),
   },
   {

@@ -26,7 +26,7 @@ const sinceCursor = [
 ];
 const batchStatus = { documents: 4, done: 3, failed: 1, left: 0 };
 
-export async function expectReadCommands({ json, catalogue }: Cli, phase: Phase) {
+export async function expectReadCommands({ json, exiting, catalogue }: Cli, phase: Phase) {
   const outdated = phase === 'before' ? 4 : 0;
   expect(await json('status')).toMatchObject({ documents: 5, read: 4, failed: 1, unfinished: 0, outdated });
   expect(await json('failures')).toMatchObject([{ code: 'not_pdf', file: { name: 'broken.pdf' } }]);
@@ -38,18 +38,23 @@ export async function expectReadCommands({ json, catalogue }: Cli, phase: Phase)
     await json('query', "SELECT id, version FROM documents WHERE status = 'read' ORDER BY id", ...catalogue),
   ).toEqual(withRecords.map((id) => ({ id, version: expectedVersion(id, phase) })));
   const out = path.join(newFolder(), 'export');
-  expect(await json('export', '--to', 'csv', '--out', out)).toMatchObject({ documents: 4 });
+  expect(await exiting(8, 'export', '--to', 'csv', '--all', '--out', out)).toMatchObject({
+    documents: 4,
+    missing: [{ reason: 'failed', documents: 1 }],
+  });
   expect(fs.readFileSync(path.join(out, 'documents.csv'), 'utf8')).toContain(expectedVersion(ids.forced, phase));
 }
 
-export async function expectCursor({ json }: Cli, phase: Phase) {
+export async function expectCursor({ json, exiting }: Cli, phase: Phase) {
   const { changes } = await json('changes', '--since', savedCursor);
   expect(changes.slice(0, 2)).toMatchObject(sinceCursor);
   if (phase === 'before') expect(changes).toHaveLength(2);
   else expect(changes).toContainEqual(expect.objectContaining({ document: ids.forced, version: newVersion }));
-  const documents = new Set(changes.map(({ document }: { document: string }) => document)).size;
+  // A cursor of the change feed names no digests, so it gives every document.
   const out = path.join(newFolder(), 'export');
-  expect(await json('export', '--to', 'ndjson', '--since', savedCursor, '--out', out)).toMatchObject({ documents });
+  expect(await exiting(8, 'export', '--to', 'ndjson', '--all', '--since', savedCursor, '--out', out)).toMatchObject({
+    documents: 4,
+  });
 }
 
 export async function expectOtherCommands({ json, catalogue }: Cli) {

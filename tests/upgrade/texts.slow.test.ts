@@ -50,7 +50,7 @@ it('reads them again for a public output, and withholds one that cannot be read'
 });
 
 it('reads nothing again for the archivist’s lists, or for output that is not public', async () => {
-  await cli.json('export', '--to', 'ndjson', '--out', newFolder());
+  await cli.json('export', '--to', 'ndjson', '--all', '--out', newFolder());
   await using archive = await openArchive({ store: cli.store });
   await archive.run('publicationList', {});
   await archive.run('inheritEarly', { always: true });

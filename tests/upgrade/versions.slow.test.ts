@@ -32,7 +32,7 @@ it('keeps the settings of 0.10.0, and gives its signed minutes the protection of
     expect.objectContaining({ id: dismissed[0], dismissed: true }),
   );
   const out = newFolder();
-  await json('export', '--to', 'bagit', '--out', out);
+  await json('export', '--to', 'bagit', '--all', '--out', out);
   const bagged = fs.readFileSync(path.join(out, 'data/metadata/dismissed-doubts.json'), 'utf8');
   expect(JSON.parse(bagged)).toEqual({ formatVersion: 1, dismissed });
   expect((await upgrade('0.10.0-versions')).checks).toContainEqual(

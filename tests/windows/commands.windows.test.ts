@@ -44,12 +44,12 @@ it('imports a text PDF and a scan, and exports the same records as Linux', async
   const options = ['--ocr-languages', 'dan', '--jobs', '1', '--json'];
   const linux = async () => {
     await outputOf(onLinux(['import', 'møder', '--store', 'linux-store', ...options], wine.folder));
-    await outputOf(onLinux(['export', '--store', 'linux-store', '--to', 'ndjson', '--out', 'linux'], wine.folder));
+    await outputOf(onLinux(['export', '--store', 'linux-store', '--to', 'ndjson', '--all', '--out', 'linux'], wine.folder));
   };
   const [report] = await Promise.all([run('import', `${windowsFolder}\\møder`, ...options), linux()]);
   expect(JSON.parse(report)).toMatchObject({ read: 2, failed: 0, partlyRead: 0, skipped: [{ reason: 'hidden' }] });
   // The parent of this folder is the root of the drive.
-  await run('export', '--to', 'ndjson', '--out', 'C:\\tabeller');
+  await run('export', '--to', 'ndjson', '--all', '--out', 'C:\\tabeller');
   const records = read('..', 'tabeller', 'records.ndjson');
   expect(records).toContain('"source":"ocr"');
   expect(records).toBe(read('linux', 'records.ndjson'));
@@ -85,7 +85,7 @@ it('expands wildcards, and writes the records of ZIP entries with names that Win
 });
 
 it('names a file of an export that is open in another program, and leaves nothing behind', async () => {
-  const command = [windowsCli, 'export', '--to', 'ndjson', '--out', 'linux'];
+  const command = [windowsCli, 'export', '--to', 'ndjson', '--all', '--out', 'linux'];
   // The flag is libuv's UV_FS_O_EXLOCK: nobody else may open the file.
   const script = `fs.openSync('linux/records.ndjson', 0x10000000);
     process.exitCode = child_process.spawnSync(process.execPath, ${JSON.stringify(command)}, { stdio: 'inherit' }).status;`;

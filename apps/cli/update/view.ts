@@ -12,6 +12,7 @@ export const pausedText = 'paused, because it was remembered in another copy of 
 export function countText(kind: PlaceKind, count: number, replaced = 0): string {
   if (kind === 'site') return `${counted(count, 'document')} published`;
   if (kind === 'dataset') return `${counted(count, 'meeting')} in the dataset`;
+  if (kind === 'export') return `${counted(count, 'document')} exported`;
   if (kind === 'index') return `${counted(count, 'document')} sent`;
   return `${counted(count, 'file')} read${replaced > 0 ? ` (${counted(replaced, 'new version')})` : ''}`;
 }
@@ -33,15 +34,20 @@ export function outputLines(results: readonly PlaceResult[]): string[] {
     const told = problems.filter(isTold);
     const fresh = told.filter(({ isNew }) => isNew);
     const done = {
-      updated: count > 0 || kind === 'site' || kind === 'dataset' ? countText(kind, count, replaced) : 'nothing new',
+      updated:
+        count > 0 || ['site', 'dataset', 'export'].includes(kind) ? countText(kind, count, replaced) : 'nothing new',
       unchanged: 'no changes',
       failed: pc.red('failed'),
       paused: pausedText,
+      forgotten: 'forgotten',
     };
     const earlier = problems.length - told.length;
     const parts = [
       done[state],
-      fresh.length > 0 && state !== 'failed' && pc.yellow(counted(fresh.length, 'new problem')),
+      fresh.length > 0 &&
+        state !== 'failed' &&
+        state !== 'forgotten' &&
+        pc.yellow(counted(fresh.length, 'new problem')),
       earlier > 0 && `${counted(earlier, 'problem')} reported before (\`minutebook sources\`)`,
     ];
     return [
@@ -51,11 +57,11 @@ export function outputLines(results: readonly PlaceResult[]): string[] {
   });
 }
 
-/** Only problems that are told count. One that is no error code counts as a partial result, and a file that has vanished, is being copied or is held not at all. */
+/** Only problems that are told count. One that is no error code counts as a partial result, and a file that has vanished or is being copied not at all. */
 export function exitCodeOfResults(results: readonly PlaceResult[]): number {
   const rows = new Map(Object.entries(errorTable));
   const told = results.flatMap(({ problems }) => problems.filter(isTold));
   return told
-    .filter(({ code }) => !['gone', 'missing', 'copying', 'held'].includes(code))
+    .filter(({ code }) => !['gone', 'missing', 'copying'].includes(code))
     .reduce((worst, { code }) => Math.max(worst, (rows.get(code) ?? errorTable.partial).exitCode), 0);
 }

@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { type Archive, openArchive, openArchiveWithoutStore } from '#operations/archive/archive.ts';
 import type { HooksOf, InputOf, ResultOf, TaskName } from '#operations/tasks/registry.ts';
 import { InputError, parseInput } from '#operations/tasks/task.ts';
-import { type Lacking, lackingText } from '#pipeline/public/unanswered.ts';
+import { type Lacking, lackingText } from '#pipeline/public/missing.ts';
 
 const request = z.looseObject({
   archive: z

@@ -72,7 +72,9 @@ function PlaceRow({ options, latestMeeting, isSilent, bodies = [], ...shown }: S
   const { count = 0, replaced = 0 } = last ?? {};
   const counts = [
     (count > replaced || replaced === 0) &&
-      t[kind === 'site' || kind === 'index' || kind === 'dataset' ? kind : 'read'](count - replaced),
+      t[kind === 'site' || kind === 'index' || kind === 'dataset' ? kind : kind === 'export' ? 'site' : 'read'](
+        count - replaced,
+      ),
     replaced > 0 && t.replaced(replaced),
   ];
   const excluded = [options.excludeBodies ?? [], options.exclude ?? []].flat().map((name) => name || t.noBody);

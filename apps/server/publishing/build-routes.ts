@@ -59,8 +59,8 @@ async function addResultRoutes(app: PlainApp, builds: Builds): Promise<void> {
   app.get(
     '/v1/builds/:id/download',
     { config, schema: { summary: 'The result of a build as a ZIP file, or the workbook itself', params, response } },
-    (request, reply) => {
-      const { status, out, paths } = builds.get(params.parse(request.params).id);
+    async (request, reply) => {
+      const { status, out, paths } = await builds.result(params.parse(request.params).id, true);
       if (paths.size === 0) throw new HttpError('not_found', 'This build has no result.');
       const suffix = status.all ? '-internal' : '';
       const workbook =
@@ -79,8 +79,8 @@ async function addResultRoutes(app: PlainApp, builds: Builds): Promise<void> {
   app.get<{ Params: { id: string; '*': string } }>(
     '/v1/builds/:id/site/*',
     { config, schema: { hide: true } },
-    ({ params: { id, '*': file } }, reply) => {
-      const { status, out, paths } = builds.get(id);
+    async ({ params: { id, '*': file } }, reply) => {
+      const { status, out, paths } = await builds.result(id);
       if (status.kind !== 'site' || !paths.has(file)) throw new HttpError('not_found', 'The site has no such file.');
       // Each page states its own policy.
       return reply.header('content-security-policy', "frame-ancestors 'none'").sendFile(file, out);

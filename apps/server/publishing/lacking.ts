@@ -1,5 +1,5 @@
 // Tells the readers of the public view, and the server's operator, about documents that cannot be public yet.
-import { type Lacking, lackingText } from '#pipeline/public/unanswered.ts';
+import { type Lacking, lackingText } from '#pipeline/public/missing.ts';
 import type { App } from '../app.ts';
 import { isPublicRequest } from '../auth/hook.ts';
 

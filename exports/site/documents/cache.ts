@@ -16,7 +16,7 @@ const definitions = `
   CREATE TABLE site_listing (id TEXT PRIMARY KEY, checked TEXT NOT NULL, file TEXT NOT NULL) STRICT;
   CREATE TABLE site_files (id TEXT PRIMARY KEY, fingerprint TEXT NOT NULL, address TEXT) STRICT;
   CREATE TABLE site_documents (id TEXT PRIMARY KEY, file TEXT NOT NULL REFERENCES site_files(id) ON DELETE CASCADE,
-    name TEXT NOT NULL, omission TEXT, reason TEXT, message TEXT, version TEXT, cleared INTEGER, reviewed INTEGER,
+    name TEXT NOT NULL, state TEXT NOT NULL, message TEXT, version TEXT, reviewed INTEGER,
     withheld INTEGER, digest TEXT, size INTEGER, undecided TEXT, garbled TEXT) STRICT;
   CREATE INDEX site_documents_file ON site_documents(file);
   CREATE TABLE site_contents (id TEXT PRIMARY KEY REFERENCES site_documents(id) ON DELETE CASCADE, content BLOB NOT NULL) STRICT;

@@ -1,22 +1,24 @@
-// Decides whether a document is published, and takes its public view.
+// Takes from a document's entry what the site shows of it.
 
 import { type DateEvidence, dateEvidenceOf, masksDate } from '#catalogue/links/dates/evidence.ts';
 import { passageRows } from '#catalogue/rows/passage-rows.ts';
 import { withDate } from '#exports/selection/dates.ts';
 import { type Filter, matches } from '#exports/selection/filter.ts';
 import { garbledPages, uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
-import { type PublicDocument, publicDocumentOf } from '#pipeline/public/document.ts';
-import type { Omission } from '#pipeline/public/left-out.ts';
+import type { PublicDocument } from '#pipeline/public/document.ts';
+import { readPublicEntry } from '#pipeline/public/entry.ts';
+import type { EntryState } from '#pipeline/public/missing.ts';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { withoutAddress } from '#pipeline/public/source-names.ts';
 import { publicMatches } from '#pipeline/public/undecided.ts';
-import { readPublicView, sourceOf } from '#pipeline/public/view.ts';
+import { sourceOf } from '#pipeline/public/view.ts';
 import { type RecordRef, readRecord } from '#pipeline/store/records/repository.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { isPaperKind, shownAs } from '#schemas/papers.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
-import type { LeftOutReason, ReportedDocument } from '../options.ts';
+import type { ReportedDocument } from '../options.ts';
 import { shortId } from '../paths.ts';
+import { keyOf } from '../version.ts';
 import { publicNameOf } from './paper-titles.ts';
 
 /** Undefined for a document that is filed under no named organization. */
@@ -43,25 +45,27 @@ export interface Content {
   readonly appendices: readonly string[];
 }
 
-interface Judged extends ReportedDocument {
-  readonly omission?: Omission | undefined;
-  /** Of a document that may be published, even if the filter leaves it out. `record` is its public view. */
-  readonly dating?: (DateEvidence & { readonly record: MinutesRecord }) | undefined;
+export interface SiteState extends EntryState {
+  /** It was approved, but its words have changed. */
+  readonly hasLapsed?: boolean;
+  /** The items on these pages are left out. */
+  readonly uncheckedPages?: readonly number[];
 }
 
-export type Verdict = Judged &
-  (
-    | { readonly reason: LeftOutReason | 'unchecked' | 'needs-approval' | 'taken-down' | 'unanswered' | 'unordered' }
-    | {
-        readonly version: string;
-        readonly cleared: boolean;
-        readonly reviewed: boolean;
-        readonly undecided: readonly string[];
-        readonly garbled: readonly number[];
-        readonly digest: string;
-        readonly content: Content;
-      }
-  );
+export interface Verdict extends ReportedDocument {
+  readonly state: SiteState;
+  /** Of a document that may be published, even if the filter leaves it out. `record` is its public view. */
+  readonly dating?: (DateEvidence & { readonly record: MinutesRecord }) | undefined;
+  /** Omitted if it is absent. */
+  readonly shown?: {
+    readonly version: string;
+    readonly reviewed: boolean;
+    readonly undecided: readonly string[];
+    readonly garbled: readonly number[];
+    readonly digest: string;
+    readonly content: Content;
+  };
+}
 
 /** `repaired` replaces the printed date. `damage` describes what is wrong with its history, if that is known. */
 export async function judge(
@@ -74,13 +78,18 @@ export async function judge(
   const { id } = ref;
   const loaded = await orCorruption(readRecord(store, ref));
   if (loaded === null || loaded instanceof Error)
-    return { id, name: `${shortId(id)}.pdf`, reason: 'damaged', message: loaded?.message ?? 'It was just deleted.' };
+    return {
+      id,
+      name: `${shortId(id)}.pdf`,
+      state: { absence: 'damaged' },
+      message: loaded?.message ?? 'It was just deleted.',
+    };
   const { record } = loaded;
   const verdict = await judgeRecord(store, record, ref.version, unreviewed, damage);
   const { organization: _, ...others } = filter;
   const isFiled = isOwn?.(id);
   if (isFiled !== false && matches(isFiled ? others : filter, withDate(record, repaired))) return verdict;
-  return { id, name: verdict.name, reason: 'filtered', dating: verdict.dating };
+  return { id, name: verdict.name, state: { absence: 'filtered' }, dating: verdict.dating };
 }
 
 async function judgeRecord(
@@ -94,25 +103,14 @@ async function judgeRecord(
     id,
     file: { name },
   } = record;
-  const view = await readPublicView(store, record, version, { clearance: unreviewed ? 'assumed' : 'required' });
-  if (view.isSuperseded) return { id, name, reason: store.checked[id]?.isUnordered ? 'unordered' : 'superseded' };
+  const { state: own, document, view } = await readPublicEntry(store, record, version, !unreviewed);
   const unchecked = uncheckedPages(sourceOf(view, record));
-  const omission = view.omission && {
-    ...view.omission,
-    ...(record.review?.clearance === 'lapsed' && { hasLapsed: true as const }),
+  const state = {
+    ...own,
+    hasLapsed: record.review?.clearance === 'lapsed',
     ...(unchecked.length > 0 && { uncheckedPages: unchecked }),
   };
-  const named = { id, name, omission };
-  if (view.omission?.awaitsApproval && store.checked[id]?.isTakenDown) return { ...named, reason: 'taken-down' };
-  if (view.omission?.awaitsApproval)
-    return { ...named, reason: view.omission.answer ? 'needs-approval' : 'unanswered' };
-  if (view.withheld[0]?.damaged) return { ...named, reason: 'damaged', message: damage };
-  if (view.outdated) return { ...named, reason: 'outdated' };
-  if (view.uncleared && !unreviewed) return { ...named, reason: 'not-cleared' };
-  const document = publicDocumentOf(record, view, view.fullText());
-  if (document === null && view.withheld[0]?.uncheckedPages) return { ...named, reason: 'unchecked' };
-  if (document === null)
-    return { ...named, reason: view.withheld[0]?.reason === 'mask-unanchored' ? 'mask-unanchored' : 'closed-document' };
+  if (document === null) return { id, name, state, ...(state.absence === 'damaged' && { message: damage }) };
   const shown = shownAs(document.record, store.checked[id]?.filing?.kind);
   const reviewed = record.review?.status === 'reviewed';
   const evidence = dateEvidenceOf(shown, {
@@ -122,26 +120,29 @@ async function judgeRecord(
     isDateMasked: masksDate(record, shown, view.fullText()),
   });
   // The address of a volume also leads to its other meetings, which may be withheld.
-  const own = record.file.part && view.answer !== 'already-public' ? withoutAddress(shown) : shown;
+  const linked = record.file.part && view.answer !== 'already-public' ? withoutAddress(shown) : shown;
   const content = {
     // A file name is not on the page, where a reviewer could mask it.
-    record: { ...own, file: { ...shown.file, name: `${shortId(id)}.pdf` } },
+    record: { ...linked, file: { ...shown.file, name: `${shortId(id)}.pdf` } },
     withheldItems: view.withheld.flatMap(({ type, id }) => (type === 'item' ? [id] : [])),
     withheldAttachments: view.withheld.filter(({ type }) => type === 'attachment').length,
     ...textOutsideItems(record, document),
   };
   return {
-    ...named,
-    version,
-    cleared: !view.uncleared,
-    reviewed,
+    id,
+    name,
+    state,
     dating: evidence ? { ...evidence, record: shown } : undefined,
-    undecided: publicMatches(view.withoutWording?.() ?? record),
-    garbled: garbledPages(record).filter((page) => !unchecked.includes(page)),
-    digest: document.digest,
-    content: {
-      ...content,
-      name: isPaperKind(content.record.documentKind) ? publicNameOf(document.record.file.name, content) : null,
+    shown: {
+      version,
+      reviewed,
+      undecided: publicMatches(view.withoutWording?.() ?? record),
+      garbled: garbledPages(record).filter((page) => !unchecked.includes(page)),
+      digest: keyOf(document.digest, view.answer),
+      content: {
+        ...content,
+        name: isPaperKind(content.record.documentKind) ? publicNameOf(document.record.file.name, content) : null,
+      },
     },
   };
 }

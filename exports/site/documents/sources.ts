@@ -38,17 +38,18 @@ export interface StoredFile {
   unapplied: number;
   /** What is wrong with its history. */
   damage?: string;
+  hasFailed?: boolean;
 }
 
 /** All files, or only the given ones. */
 export async function listFiles({ store, signal }: Run, only?: readonly string[]): Promise<Map<string, StoredFile>> {
   const files = new Map<string, StoredFile>();
   const states = only ? documentsInFiles(store, only) : listDocuments(store);
-  for await (const { id, fileId, record, history, damage, unapplied } of states) {
+  for await (const { id, fileId, record, failure, history, damage, unapplied } of states) {
     signal.throwIfAborted();
     const file: StoredFile = files.get(fileId) ?? { id: fileId, records: [], revision: 0, unapplied: 0 };
     files.set(fileId, file);
-    if (id === fileId) Object.assign(file, { revision: history.revision, unapplied });
+    if (id === fileId) Object.assign(file, { revision: history.revision, unapplied, hasFailed: !!failure });
     if (damage[0]) file.damage = damageError(fileId, damage[0]).message;
     if (record !== null) file.records.push(record);
   }

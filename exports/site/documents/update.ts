@@ -11,6 +11,7 @@ import { signatureWriter } from '#catalogue/links/signature.ts';
 import { hasRepeatedIds, recordRows } from '#catalogue/rows/record-rows.ts';
 import { openSearchIndex } from '#catalogue/search/search-index.ts';
 import { recordTables } from '#catalogue/tables/tables.ts';
+import { differences } from '#exports/entries/digests.ts';
 import { withDate } from '#exports/selection/dates.ts';
 import { holdOn } from '#pipeline/public/protected-store.ts';
 import { documentDescriber } from '#pipeline/store/records/backlog.ts';
@@ -30,23 +31,26 @@ export async function updateCache(
   edits: readonly LinkEdit[],
 ): Promise<void> {
   const publicAddress = await addressFilter(run.store);
-  const fingerprintOf = ({ records, revision, unapplied, damage }: StoredFile, address: unknown): string =>
+  const fingerprintOf = ({ records, revision, unapplied, damage, hasFailed }: StoredFile, address: unknown): string =>
     keyOf(
       address ? publicAddress(String(address)) : null,
       [criteria.filter, criteria.unreviewed, records.map(({ id }) => criteria.isOwn?.(id))],
       run.store.checked[records[0]?.id ?? '']?.answer,
+      run.store.checked[records[0]?.id ?? '']?.sharedParts,
       damage ?? revision,
       unapplied,
+      hasFailed,
       ...records.map(({ id, version, key, size }) => [key, size, holdOn(run.store, id, version)]),
       records.map(({ id }) => run.store.checked[id]?.isTakenDown ?? run.store.checked[id]?.isUnordered),
       records.map(({ id }) => run.store.checked[id]?.filing?.kind),
     );
   const rows = db.prepare('SELECT * FROM site_files').all();
-  const known = new Map(rows.map((row) => [String(row.id), row]));
-  const incoming = [...files.values()].filter(
-    (file) => known.get(file.id)?.fingerprint !== fingerprintOf(file, known.get(file.id)?.address),
+  const addresses = new Map(rows.map(({ id, address }) => [id, address]));
+  const outgoing = differences(
+    new Map(rows.map(({ id, fingerprint }) => [String(id), { digest: String(fingerprint) }])),
+    new Map(Array.from(files, ([id, file]) => [id, { digest: fingerprintOf(file, addresses.get(id)) }])),
   );
-  const outgoing = [...known.keys()].filter((id) => !files.has(id)).concat(incoming.map(({ id }) => id));
+  const incoming = outgoing.flatMap((id) => files.get(id) ?? []);
   const editsKey = keyOf(edits, digestOfFilings(run.store.checked));
   const editsChanged = db.prepare("SELECT value FROM catalogue_info WHERE key = 'edits'").get()?.value !== editsKey;
   if (outgoing.length === 0 && !editsChanged) return;
@@ -59,9 +63,7 @@ export async function updateCache(
     const addFile = db.prepare('INSERT INTO site_files VALUES (?, ?, ?)');
     const add = async (file: StoredFile, dates?: ReadonlyMap<string, string>): Promise<void> => {
       const verdicts = await judgeFile(file, dates);
-      const [address = null] = verdicts.flatMap(
-        (each) => ('content' in each && each.content.record.supplied?.sourceUrl) || [],
-      );
+      const [address = null] = verdicts.flatMap(({ shown }) => shown?.content.record.supplied?.sourceUrl || []);
       // A repair need not change the fingerprint, so a file with an error is read again by every run.
       addFile.run(
         file.id,
@@ -111,8 +113,11 @@ function fileJudge(
     if (file.records.length > 0)
       return Array.fromAsync(file.records, (ref) => judge(store, ref, criteria, dates?.get(ref.id), file.damage));
     const { id, name } = await describe(await documentState(store, file.id));
-    if (store.checked[id]?.hold !== 'damaged') return [{ id, name, reason: 'no-record' }];
-    return [{ id, name, reason: 'damaged', message: 'Its record is lost, or so is that of another version.' }];
+    if (store.checked[id]?.hold !== 'damaged')
+      return [{ id, name, state: { absence: file.hasFailed ? 'failed' : 'unread' } }];
+    return [
+      { id, name, state: { absence: 'damaged' }, message: 'Its record is lost, or so is that of another version.' },
+    ];
   };
 }
 
@@ -120,26 +125,25 @@ function verdictWriter(
   db: DatabaseSync,
   publicAddress: AddressFilter,
 ): (file: StoredFile, verdict: Verdict, repaired?: string) => void {
-  const leaveOut = db.prepare(
-    'INSERT INTO site_documents (id, file, name, omission, reason, message) VALUES (?, ?, ?, ?, ?, ?)',
-  );
-  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, ?, NULL, NULL, ?, ?, ?, ?, ?, ?, ?, ?)');
+  const leaveOut = db.prepare('INSERT INTO site_documents (id, file, name, state, message) VALUES (?, ?, ?, ?, ?)');
+  const publish = db.prepare('INSERT INTO site_documents VALUES (?, ?, ?, ?, NULL, ?, ?, ?, ?, ?, ?, ?)');
   const addContent = db.prepare('INSERT INTO site_contents VALUES (?, ?)');
   const inserts = recordTables.map((table) => [table.name, insertInto(db, table)] as const);
   const writeSignature = signatureWriter(db);
-  return (file, verdict, repaired) => {
-    const document = [verdict.id, file.id, verdict.name, verdict.omission ? JSON.stringify(verdict.omission) : null];
-    if ('reason' in verdict) return void leaveOut.run(...document, verdict.reason, verdict.message ?? null);
-    const { version, cleared, reviewed, undecided, garbled, digest } = verdict;
-    const address = publicAddress(verdict.content.record.supplied?.sourceUrl ?? '');
-    const content = { ...verdict.content, record: withAddress(verdict.content.record, address) };
+  return (file, { id, name, state, message = null, shown }, repaired) => {
+    const document = [id, file.id, name];
+    if (!shown) return void leaveOut.run(...document, JSON.stringify(state), message);
+    const { version, reviewed, undecided, garbled, digest } = shown;
+    const address = publicAddress(shown.content.record.supplied?.sourceUrl ?? '');
+    const content = { ...shown.content, record: withAddress(shown.content.record, address) };
     const { withheldItems, withheldAttachments, text } = content;
     const record = withDate(content.record, repaired);
     const rows = recordRows(withoutGuesses(record), version, '', {
       withheldItems: withheldItems.length,
       hasFacets: false,
     });
-    if (hasRepeatedIds(rows)) return void leaveOut.run(...document, 'damaged', 'It uses one id for two entries.');
+    if (hasRepeatedIds(rows))
+      return void leaveOut.run(...document, '{"absence":"damaged"}', 'It uses one id for two entries.');
     // The versions of a document without items are compared by its text.
     const passages = text.map((paragraph, at) => ({
       ...{ id: `${record.id}.s${at + 1}`, meeting: record.id, position: at + 1, text: paragraph },
@@ -150,18 +154,18 @@ function verdictWriter(
     const json = JSON.stringify(content);
     const size = [...text, ...rows.sections.map((row) => row.text), ...rows.items.map((row) => row.title)].join()
       .length;
-    const flags = [cleared, reviewed].map(Number);
     const withheld = withheldItems.length + withheldAttachments;
     publish.run(
       ...document,
+      JSON.stringify(state),
       version,
-      ...flags,
+      Number(reviewed),
       withheld,
-      keyOf(digest, address, repaired, reviewed, record.documentKind, verdict.omission?.answer),
+      keyOf(digest, address, repaired, reviewed, record.documentKind),
       size,
       JSON.stringify(undecided),
       JSON.stringify(garbled),
     );
-    addContent.run(verdict.id, deflateRawSync(json, { level: 1 }));
+    addContent.run(id, deflateRawSync(json, { level: 1 }));
   };
 }

@@ -10,7 +10,7 @@ import { evidenceOf } from '#extractors/layout/evidence.ts';
 import { enclosing, type Layout } from '#extractors/layout/model.ts';
 import { isInRange, positionOfPlace } from '#extractors/meetings/position.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
-import { covers } from '#extractors/privacy/masks/matches.ts';
+import { covers, givenNamesIn, searchable } from '#extractors/privacy/masks/matches.ts';
 import { merged, wholeWords } from '#extractors/privacy/masks/occurrences.ts';
 import { matchesOnPages } from '#extractors/privacy/masks/page-matches.ts';
 import type { Match } from '#extractors/privacy/masks/person-names.ts';
@@ -109,7 +109,7 @@ interface LocatedMask {
 /** `dismissed` are the spans that were dismissed after the mask was made, and `formatVersion` is its correction's. */
 function locateMask(
   { layout, language }: Segmented,
-  { quote, lines, everywhere, corrected, others, unplaced }: KnownMask,
+  { quote, lines, everywhere, corrected, others, unplaced, archive }: KnownMask,
   range: MeetingRange | null,
   dismissed: readonly Span[],
   formatVersion: string,
@@ -146,6 +146,13 @@ function locateMask(
     ...otherInk.flatMap(({ words }) => words),
   ];
   const matches = everywhere ? matchesOnPages(layout, quote, language, selected.length + seen.length > 0) : [];
+  // The archive knows the person, even if this meeting does not give the full name.
+  if (everywhere && archive !== undefined)
+    matches.push(
+      ...givenNamesIn(searchable(layout.text), quote, language).filter(
+        (one) => !matches.some((other) => covers(other, one)),
+      ),
+    );
   const widened = (spans: readonly Span[]): Span[] => merged(spans.map((span) => wholeWords(layout.text, span)));
   const certain = widened([...selected, ...matches.filter(({ reason }) => !reason)]);
   const doubtful = matches

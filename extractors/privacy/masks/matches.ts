@@ -49,6 +49,16 @@ export function matchesIn(source: Searchable, quote: string, language: string, i
   return [...printed.filter((match) => !isReplaced(match)), ...glued];
 }
 
+/** The places that have a person's given name alone. They are doubtful, and public until a reviewer decides. */
+export function givenNamesIn(source: WordedText, quote: string, language: string): Match[] {
+  const name = personNameOf(quote, language);
+  const given = name?.given;
+  if (!name || !given) return [];
+  const isGiven = ({ start, end }: Span): boolean =>
+    source.words.some((word) => word.start === start && word.end === end && isSameWord(given, word));
+  return nameMatchesIn(source, name).filter((match) => match.isRemote && !match.isHidden && isGiven(match));
+}
+
 function isSameMatch(one: Match, other: Match): boolean {
   return (
     one.start === other.start && one.end === other.end && one.isHidden === other.isHidden && one.reason === other.reason

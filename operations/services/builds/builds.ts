@@ -7,9 +7,9 @@ import path from 'node:path';
 import { nothingChecked } from '#catalogue/protection/boundary.ts';
 import { CatalogueNotReady } from '#operations/archive/catalogue-status.ts';
 import { NotFound } from '#operations/tasks/not-found.ts';
-import { internalInputs, publicInputs } from '#operations/updates/inputs.ts';
+import { hidingInputs, internalInputs, publicInputs } from '#operations/updates/inputs.ts';
 import { readPlaces } from '#operations/updates/places.ts';
-import type { Checked } from '#pipeline/public/protected-store.ts';
+import type { Checked, ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { programPath } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { forkChild } from '#pipeline/system/processes/parent.ts';
@@ -25,6 +25,9 @@ interface Build {
   readonly out: string;
   /** A digest of all that it was made from. */
   readonly inputs: string;
+  /** The privacy check that it was made after, and the digest of what could be hidden since. */
+  readonly checked: Checked;
+  readonly hiding: string | null;
   paths: ReadonlySet<string>;
   /** Resolves once its process has ended. */
   stop(): Promise<unknown>;
@@ -54,7 +57,17 @@ export class Builds {
     return Array.from(this.builds.values(), ({ status }) => status);
   }
 
-  get(id: string): Build {
+  /** Throws `conflict` rather than hand out a public build that may show what has been hidden since. `isWhole` also lists the store. */
+  async result(id: string, isWhole = false): Promise<Pick<Build, 'status' | 'out' | 'paths'>> {
+    const [build, protect] = [this.get(id), isWhole ? this.context.protectAll : this.context.protect];
+    if (build.hiding !== null && build.hiding !== (await hidingInputs(await protect(), build.checked)))
+      throw new MinutebookError('conflict', 'Something was masked, corrected or withdrawn after this build.', {
+        advice: 'Build it again.',
+      });
+    return build;
+  }
+
+  private get(id: string): Build {
     const build = this.builds.values().find(({ status }) => status.id === id);
     if (build === undefined) throw new NotFound('This build has expired. Build again.');
     return build;
@@ -65,7 +78,9 @@ export class Builds {
     const { kind } = request;
     const { store, site, jobs, closing, catalogue } = this.context;
     if (kind === 'site') await saveSettings(store, request.settings);
-    const { checked, inputs } = await this.readInputs(kind === 'site' || !request.all);
+    const { publicStore, inputs } = await this.readInputs(kind === 'site' || !request.all);
+    const checked = publicStore?.checked ?? nothingChecked;
+    const hiding = publicStore ? await hidingInputs(publicStore, checked) : null;
     if (closing.aborted) throw new CatalogueNotReady('closing');
     if (this.builds.get(kind)?.status.state === 'running')
       throw new MinutebookError('conflict', `Another ${kind} is being built. Wait until it has ended.`);
@@ -82,7 +97,15 @@ export class Builds {
       problems: [],
       outdated: false,
     };
-    const build: Build = { status, out, inputs, paths: new Set(), stop: () => child.close(gracePeriod) };
+    const build: Build = {
+      status,
+      out,
+      inputs,
+      checked,
+      hiding,
+      paths: new Set(),
+      stop: () => child.close(gracePeriod),
+    };
     const update = (fields: Partial<BuildStatus>): void => void Object.assign(status, fields);
     const { logo, ...options } = kind === 'site' ? request.settings : {};
     // Only the operator's folder is remembered. No setting is a path.
@@ -134,9 +157,9 @@ export class Builds {
     if (folder !== undefined) await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  private async readInputs(isPublic: boolean): Promise<{ checked: Checked; inputs: string }> {
-    if (!isPublic) return { checked: nothingChecked, inputs: await internalInputs(this.context.store) };
+  private async readInputs(isPublic: boolean): Promise<{ publicStore?: ProtectedStore; inputs: string }> {
+    if (!isPublic) return { inputs: await internalInputs(this.context.store) };
     const publicStore = await this.context.protectAll();
-    return { checked: publicStore.checked, inputs: await publicInputs(publicStore) };
+    return { publicStore, inputs: await publicInputs(publicStore) };
   }
 }

@@ -8,17 +8,17 @@ import { exportStore } from '#exports/export.ts';
 import { exportFormats } from '#exports/formats.ts';
 import { unknownAddress } from '#exports/oparl/addresses.ts';
 import { datasetNotes, filesBelow } from '#exports/output/earlier-export.ts';
-import { countDocuments } from '#exports/selection/documents.ts';
 import { everything } from '#exports/selection/filter.ts';
 import type { Run } from '#exports/site/documents/sources.ts';
 import { siteFiles } from '#exports/site/folder/site-folder.ts';
 import { publishSite } from '#exports/site/publish.ts';
-import { editedText } from '#exports/site/report.ts';
+import { causeOf, editedText } from '#exports/site/report.ts';
+import { absences, type LeftOutCounts } from '#pipeline/public/missing.ts';
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import { openStore } from '#pipeline/store/objects/address.ts';
 import { serve } from '#pipeline/system/processes/child.ts';
 import type { CallContext } from '#pipeline/system/processes/protocol.ts';
-import { unorderedIn, unorderedMessage } from '../../tasks/output/unordered.ts';
+import { type Named, namesIn } from '../../tasks/output/lacking.ts';
 import { lockOutput } from '../../updates/lock.ts';
 import { type NewPlace, rememberPlace } from '../../updates/places.ts';
 import { type BuildRequest, type BuildStatus, gracePeriod } from './schemas.ts';
@@ -40,9 +40,19 @@ interface Order {
 }
 
 /** `paths` are those of the result's files, with `/` between folders. */
-type Report = Pick<BuildStatus, 'documents' | 'leftOut' | 'undecided' | 'withheldTexts' | 'problems'> & {
-  readonly paths: readonly string[];
-};
+type Report = Pick<BuildStatus, 'documents' | 'leftOut' | 'undecided' | 'withheldTexts' | 'problems'> &
+  Named & {
+    readonly paths: readonly string[];
+  };
+
+function leftOutOf({ missing }: LeftOutCounts): Report['leftOut'] {
+  const groups = Map.groupBy(missing, ({ reason }) =>
+    reason === 'unchecked' || reason === 'unanswered' ? reason : causeOf(reason).reason,
+  );
+  return [...groups]
+    .map(([reason, own]) => ({ reason, count: own.reduce((sum, { documents }) => sum + documents, 0) }))
+    .filter(({ count }) => count > 0);
+}
 
 async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, temporary }: Order): Promise<Report> {
   const logoFile = path.join(temporary, 'logo');
@@ -51,10 +61,8 @@ async function buildSite(run: Run, { logo, ...settings }: SiteSettings, { out, t
   const reported = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)];
   return {
     documents: report.published,
-    leftOut: report.leftOut.map(({ reason, unchecked, unanswered, count }) => ({
-      reason: (unchecked && 'unchecked') || (unanswered && 'unanswered') || reason,
-      count,
-    })),
+    lacking: report.lacking,
+    leftOut: leftOutOf(report),
     undecided: report.undecided.map(({ id, name, date, matches }) => ({ id, name, date, matches: [...matches] })),
     ...(report.withheldTexts && { withheldTexts: [...report.withheldTexts] }),
     problems: reported
@@ -74,18 +82,14 @@ async function buildExport(
   const problems: string[] = [];
   const onProblem = (message: string): void => void problems.push(message);
   const settings = { baseUrl: unknownAddress, siteUrl, sitePdf, office, onProblem };
-  const onDocument = startStep('read', await countDocuments(store, selection));
+  const startProgress = (total: number): (() => void) => startStep('read', total);
   // The download is the whole folder, and the export before it may have had another audience.
   fs.rmSync(out, { recursive: true, force: true, maxRetries: 5 });
-  const order = { store, protect: async () => store, catalogue, selection, settings, out, signal, onDocument };
+  const order = { store, protect: async () => store, catalogue, selection, settings, out, signal, startProgress };
   const summary = await (format ? exportStore({ ...order, format }) : writeDataset(order));
-  const { documents, uncleared = 0, unanswered = 0 } = summary;
-  const paths = filesBelow(out).filter((file) => file !== datasetNotes);
-  const leftOut = [
-    { reason: 'unanswered', count: unanswered },
-    { reason: 'not-cleared', count: uncleared },
-  ];
-  return { documents, leftOut: leftOut.filter(({ count }) => count > 0), problems, paths };
+  const { documents, lacking, unanswered } = summary;
+  const paths = unanswered && documents === 0 ? [] : filesBelow(out).filter((file) => file !== datasetNotes);
+  return { documents, leftOut: leftOutOf(summary), lacking, problems, paths };
 }
 
 async function build(order: Order, { signal, emit }: CallContext<BuildStatus['progress']>): Promise<Report> {
@@ -102,11 +106,13 @@ async function build(order: Order, { signal, emit }: CallContext<BuildStatus['pr
   await using _lock = remembered && (await lockOutput(store, remembered, signal));
   const beforeWrite = remembered && (() => rememberPlace(store, remembered));
   const run = { store, jobs, catalogue, signal, startStep, beforeWrite };
-  const report =
+  const { lacking, ...report } =
     request.kind === 'site' ? await buildSite(run, request.settings, order) : await buildExport(run, request, order);
-  if (!Object.values(order.checked).some(({ isUnordered }) => isUnordered)) return report;
-  const { unordered = [] } = (await readSnapshot(order.catalogue, false, unorderedIn))?.result ?? {};
-  return { ...report, problems: [...report.problems, ...unordered.map((one) => `${one.path}: ${unorderedMessage}`)] };
+  if (!lacking?.some(({ reason }) => reason === 'unordered')) return report;
+  const { unordered = [] } =
+    (await readSnapshot(order.catalogue, false, (db) => namesIn(db, { lacking })))?.result ?? {};
+  const problems = unordered.map((one) => `${one.path}: ${absences.unordered.advice}`);
+  return { ...report, problems: [...report.problems, ...problems] };
 }
 
 export type PublisherMethods = { build: typeof build; update: typeof update; updateOutputs: typeof updateOutputs };

@@ -156,12 +156,12 @@ export const documentResult = defineTask({
     if (!version) return { found };
     // It loads the word lists of all languages.
     const { readWithheldParts } = await import('#pipeline/public/view.ts');
-    const { withheld, omission, withoutWording } = await readWithheldParts(store, found, version);
+    const { withheld, answer, withoutWording } = await readWithheldParts(store, found, version);
     const [first] = withheld;
     const { takenDownIds } = await import('#catalogue/protection/taken-down.ts');
     const isTakenDown =
       (await takenDownIds(store, { [found.id]: { file: found.file.sha256, version } })).length > 0 || undefined;
-    const publication = { answer: omission?.answer ?? null, isTakenDown, withoutWording: withoutWording?.() };
+    const publication = { answer: answer ?? null, isTakenDown, withoutWording: withoutWording?.() };
     return { found, publication, hold: (['damaged', 'outdated'] as const).find((each) => first?.[each]) };
   },
 });

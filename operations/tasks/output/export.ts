@@ -3,21 +3,28 @@
 import * as z from 'zod';
 import { parseFilter } from '#catalogue/filter.ts';
 import { parseBagField } from '#exports/bagit/bag-info.ts';
+import { writeDataset } from '#exports/dataset/dataset.ts';
 import { canonicalTimeZone } from '#exports/date-time.ts';
-import { checkSelection, type ExportSummary, exportStore } from '#exports/export.ts';
+import type { Entries } from '#exports/entries/entries.ts';
+import { checkSelection, type ExportSummary, exportStore, type Selection } from '#exports/export.ts';
 import { allFormats, exportFormats } from '#exports/formats.ts';
 import { exportWorkbookFile, isWorkbookFile } from '#exports/office/workbook-file.ts';
 import { unknownAddress } from '#exports/oparl/addresses.ts';
-import { countDocuments, type Selection } from '#exports/selection/documents.ts';
+import { holdsPublicExport } from '#exports/output/presence.ts';
+import { hasSiteState } from '#exports/site/folder/site-folder.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
+import { ignoreReadOnly } from '#pipeline/system/system-errors.ts';
+import { publicInputs, stampOf } from '../../updates/inputs.ts';
+import { lockOutput } from '../../updates/lock.ts';
+import { changePlace, forgetPlace, idOf, type NewPlace, rememberPlace } from '../../updates/places.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
 import type { Warning } from '../warning.ts';
-import { exportDataset } from './dataset.ts';
+import { type Named, withNames } from './lacking.ts';
 import { meetingFilter, rememberOption, siteUrl, staleFeed } from './options.ts';
-import { outputPlace } from './places.ts';
-import { type Unordered, unorderedIn } from './unordered.ts';
+import { outputPlace, untilUnchanged } from './places.ts';
 
 const flag = z.boolean().default(false);
 
@@ -57,7 +64,7 @@ const input = meetingFilter.extend({
 });
 type Input = z.output<typeof input>;
 
-interface Exported extends ExportSummary, Unordered {
+interface Exported extends ExportSummary, Named {
   /** True if `out` is a workbook, and not a folder. */
   readonly isFile: boolean;
   readonly warnings: readonly Warning<'advice' | 'problem' | 'stale_feed'>[];
@@ -72,91 +79,124 @@ interface Hooks extends ProgressHooks {
 
 export const exportRecords = defineTask({
   input,
-  async run({ store, protectAll: protect, catalogue, warn }, options, call: Call<Hooks>): Promise<Exported> {
-    const { signal, startProgress, trustsNotes } = call;
+  async run({ store, protectAll, catalogue, warn }, options, call: Call<Hooks>): Promise<Exported> {
+    const { signal, trustsNotes, isRepeated } = call;
     const traits = allFormats.find(({ name }) => name === options.to);
     if (traits === undefined) {
       const names = allFormats.map(({ name }) => name).join(', ');
       throw new MinutebookError('bad_args', `Unknown format: ${options.to}. Use one of ${names}.`);
     }
-    const isBucket = isS3Address(options.out);
-    if (isBucket && traits.refuses?.public && !options.all)
-      throw new MinutebookError(
-        'bad_args',
-        'A deposit package holds closed and masked text. To send it to a bucket, add --all.',
-      );
-    const selection = selectionFrom(options, traits.publicByDefault || isBucket);
+    const selection = selectionFrom(options);
     checkSelection(traits, selection);
     const bagInfo = options.bagInfo?.map(parseBagField);
     if (bagInfo && traits.name !== 'bagit') throw new MinutebookError('bad_args', '--bag-info needs --to bagit.');
     if (options.locale && traits.name !== 'xlsx') throw new MinutebookError('bad_args', '--locale needs --to xlsx.');
     if (options.siteUrl && !traits.isSearchFeed && !options.passages)
       throw new MinutebookError('bad_args', '--site-url needs a search feed or --passages.');
-    const out = await outputPlace(store, options.out);
-    const common = { store, protect, catalogue: catalogue.customFile(), selection, out, signal };
-    const withUnordered = async (summary: ExportSummary): Promise<ExportSummary & Unordered> => ({
-      ...summary,
-      ...(summary.public && (await catalogue.readAsShown((db) => unorderedIn(db, selection.filter)))),
-    });
     const format = exportFormats.find(({ name }) => name === options.to);
+    if (!format && options.allVersions)
+      throw new MinutebookError('bad_args', 'A dataset has each meeting once. Leave out --all-versions.');
+    const out = await outputPlace(store, options.out);
+    const output: NewPlace = { kind: format ? 'export' : 'dataset', place: out, options: keptOptions(options) };
+    // No mask changes an export of everything.
+    const isRemembered = options.remember && (!format || selection.onlyPublic);
+    await using _lock = isRemembered ? await lockOutput(store, output, signal) : undefined;
+    let inputs = '';
+    const common = {
+      store,
+      catalogue: catalogue.customFile(),
+      selection,
+      out,
+      signal,
+      isRepeated,
+      async protect() {
+        const publicStore = await protectAll();
+        if (format && isRemembered) inputs = await publicInputs(publicStore);
+        return publicStore;
+      },
+      beforeWrite: isRemembered ? () => rememberPlace(store, output) : undefined,
+      onListed: isRepeated || selection.since ? undefined : (all: Entries) => refuseEmpty(store, output, all),
+    };
     if (format === undefined) {
-      if (options.allVersions)
-        throw new MinutebookError('bad_args', 'A dataset has each meeting once. Leave out --all-versions.');
-      if (!call.isRepeated && isS3Address(store.place)) catalogue.followLogs?.();
-      const { to, body, organization, from, until, language, all, cleared, remember } = options;
-      const kept = { to, body, organization, from, until, language, ...(all && { all }), ...(cleared && { cleared }) };
+      if (!isRepeated && isS3Address(store.place)) catalogue.followLogs?.();
       const order = { ...common, trustsNotes, listFromLogs: catalogue.listFromLogs };
-      const summary = await exportDataset(order, remember ? kept : undefined);
-      return { ...(await withUnordered(summary)), isFile: false, warnings: [] };
+      const summary = await untilUnchanged(() => writeDataset(order));
+      return { ...(await withNames(catalogue, summary)), isFile: false, warnings: [] };
     }
     const warnings: Exported['warnings'][number][] = warn(adviceOn(options));
-    const progress = startProgress?.(await countDocuments(store, selection));
+    let progress: ReturnType<NonNullable<Hooks['startProgress']>> | undefined;
     const order = {
       ...common,
       format,
       settings: {
-        baseUrl: options.baseUrl,
-        siteUrl: options.siteUrl,
-        sitePdf: options.sitePdf,
-        timeZone: options.timeZone,
+        ...options,
         office: options.locale,
-        allVersions: options.allVersions,
         bagInfo,
         onProblem: (message: string): void => void warnings.push({ code: 'problem', message }),
       },
-      onDocument: (): void => progress?.add(),
+      startProgress(total: number) {
+        progress = call.startProgress?.(total);
+        return (): void => progress?.add();
+      },
       onStaleFeed: (): void => void warnings.push(staleFeed),
     };
     try {
       const isFile = await isWorkbookFile(order);
-      const summary = isBucket
+      const summary = isS3Address(out)
         ? await (await import('#exports/output/bucket-export.ts')).exportToBucket(order, isFile)
         : await (isFile ? exportWorkbookFile(order) : exportStore(order));
-      return { ...(await withUnordered(summary)), isFile, warnings };
+      const isWhole = !summary.skipped && !summary.missing.some(({ isFailure }) => isFailure);
+      // The next update leaves it, and its cursor, as they are until something changes.
+      const stamps = [stampOf(output, inputs)];
+      if (isRemembered && isWhole)
+        await changePlace(store, idOf(output), (place) => ({ ...place, stamps })).catch(ignoreReadOnly);
+      if (!isRemembered && !isRepeated) await forgetPlace(store, idOf(output)).catch(ignoreReadOnly);
+      return { ...(await withNames(catalogue, summary)), isFile, warnings };
     } finally {
       progress?.end();
     }
   },
 });
 
-function selectionFrom(options: Input, publicByDefault: boolean): Selection {
+/** Those that `update` repeats it with. The defaults are left out. */
+function keptOptions({ out: _, remember: __, public: ___, sitePdf, baseUrl, ...options }: Input): NewPlace['options'] {
+  return {
+    ...Object.fromEntries(Object.entries(options).filter(([, value]) => value)),
+    ...(sitePdf === false && { sitePdf }),
+    ...(baseUrl !== unknownAddress && { baseUrl }),
+  };
+}
+
+/** An earlier output must be emptied, but a new one would only look like a result. */
+async function refuseEmpty(store: Store, { place, options }: NewPlace, entries: Entries): Promise<void> {
+  const { unanswered } = entries.summary();
+  if (!unanswered || entries.shown().length > 0) return;
+  if (await holdsPublicExport(store, place, String(options.to))) return;
+  if (!isS3Address(place) && hasSiteState(place)) return;
+  throw new MinutebookError(
+    'partial',
+    `Nothing was written, because an export is public, and nobody has said whether the public may see ${unanswered === 1 ? 'the document' : `the ${unanswered.toLocaleString('en')} documents`}.`,
+    {
+      advice:
+        'For your own use, add --all. To publish, run `minutebook publication FOLDER` with --already-public, --needs-approval or --by-wording.',
+    },
+  );
+}
+
+function selectionFrom(options: Input): Selection {
   if (options.all && (options.public || options.cleared))
     throw new MinutebookError('bad_args', 'An export of everything cannot be public. Give only one of the options.');
   return {
     filter: parseFilter({ ...options, to: options.until }),
-    onlyPublic: options.public || options.cleared || (publicByDefault && !options.all),
+    onlyPublic: !options.all,
     onlyCleared: options.cleared,
     since: options.since ?? null,
     passages: options.passages,
   };
 }
 
-function adviceOn({ to, timeZone, since }: Input): Warning<'advice'>[] {
-  return [
-    ['oparl', 'popolo'].includes(to) &&
-      !timeZone &&
-      'Printed times are exported as local times. A strict validator needs their offset: add --time-zone, such as Europe/Copenhagen.',
-    /^\w+-\d+$/.test(since ?? '') &&
-      'This cursor is from the change feed or an earlier release, and cannot tell of merges or renames. Export everything once.',
-  ].flatMap((message) => (message ? { code: 'advice' as const, message } : []));
+function adviceOn({ to, timeZone }: Input): Warning<'advice'>[] {
+  const message =
+    'Printed times are exported as local times. A strict validator needs their offset: add --time-zone, such as Europe/Copenhagen.';
+  return ['oparl', 'popolo'].includes(to) && !timeZone ? [{ code: 'advice', message }] : [];
 }

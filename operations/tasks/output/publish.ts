@@ -4,7 +4,6 @@ import path from 'node:path';
 import * as z from 'zod';
 import { questionsAboutPublished } from '#catalogue/check-up/site-names.ts';
 import { doubtText } from '#catalogue/check-up/wording.ts';
-import { parseFilter } from '#catalogue/filter.ts';
 import type { Run } from '#exports/site/documents/sources.ts';
 import { type PublishReport, siteLocales } from '#exports/site/options.ts';
 import { publishSite } from '#exports/site/publish.ts';
@@ -12,9 +11,9 @@ import { rememberPlace } from '#operations/updates/places.ts';
 import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
 import { lockOutput } from '../../updates/lock.ts';
 import { type Call, defineTask } from '../task.ts';
+import { withNames } from './lacking.ts';
 import { meetingFilter, rememberOption } from './options.ts';
 import { outputPlace, untilUnchanged } from './places.ts';
-import { unorderedIn } from './unordered.ts';
 
 const [text, flag] = [z.string().optional(), z.boolean().optional()];
 
@@ -56,8 +55,7 @@ export const publish = defineTask({
       if (attempt === 1) onChecked?.();
       return publishSite({ ...controls, store, jobs, startStep, beforeWrite }, place, options);
     });
-    const filter = parseFilter({ ...options, to: options.until });
-    const report = { ...published, ...(await catalogue.readAsShown((db) => unorderedIn(db, filter))) };
+    const report = await withNames(catalogue, published);
     if (isRepeated) return report;
     const leftOut = report.leftOut.flatMap(({ documents }) => documents.map(({ id }) => id));
     const dismissed = await readDismissals(context.store);

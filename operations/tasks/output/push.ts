@@ -15,8 +15,8 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { lockOutput } from '../../updates/lock.ts';
 import type { ProgressHooks } from '../progress.ts';
 import { type Call, defineTask } from '../task.ts';
+import { type Named, withNames } from './lacking.ts';
 import { rememberOption, siteUrl } from './options.ts';
-import { type Unordered, unorderedIn } from './unordered.ts';
 
 const flag = z.boolean().default(false);
 
@@ -25,7 +25,7 @@ interface Hooks extends ProgressHooks {
   readonly isRepeated?: boolean;
   readonly onRetry?: (message: string) => void;
   /** With `follow`: called after the first push, and after each that found changes. */
-  readonly onPush?: (summary: PushSummary & Unordered) => void;
+  readonly onPush?: (summary: PushSummary & Named) => void;
 }
 
 const input = z.strictObject({
@@ -62,7 +62,7 @@ export async function askIndex(options: Input, signal: AbortSignal): Promise<unk
 export const push = defineTask({
   input,
   /** With `follow`, it only ends by rejecting. */
-  async run({ store, protectAll, catalogue }, options, call: Call<Hooks>): Promise<PushSummary & Unordered> {
+  async run({ store, protectAll, catalogue }, options, call: Call<Hooks>): Promise<PushSummary & Named> {
     const { signal, startProgress, onRetry = () => undefined, onPush = () => undefined } = call;
     if (options.all && options.cleared)
       throw new MinutebookError('bad_args', 'An index of everything cannot be public. Give only one of the options.');
@@ -93,10 +93,9 @@ export const push = defineTask({
       signal,
       ...(startProgress && { startProgress }),
     };
-    async function pushAlone(own: PushOrder): Promise<PushSummary & Unordered> {
+    async function pushAlone(own: PushOrder): Promise<PushSummary & Named> {
       await using _lock = remember ? await lockOutput(store, output, signal) : undefined;
-      const summary = await pushChanges(own);
-      return { ...summary, ...(summary.public && (await catalogue.readAsShown(unorderedIn))) };
+      return await withNames(catalogue, await pushChanges(own));
     }
     if (!follow) return pushAlone(order);
     return followChanges(order, { intervalMilliseconds: interval * 1000, push: pushAlone, onPush, onRetry });

@@ -32,7 +32,7 @@ export const publicPreview = defineTask({
         digest: null,
         paragraphs: [],
         values: [],
-        ...(view.isSuperseded && { superseded: true }),
+        ...(view.absence === 'superseded' && { superseded: true }),
       };
     const isAlreadyPublic = view.withoutWording !== undefined;
     const hasLapsed = !isCompared && !isAlreadyPublic && record.review?.clearance === 'lapsed';

@@ -1,5 +1,6 @@
 // Reports the progress of a batch from the store alone, because the queue may have been lost.
 
+import type { LackingDocument } from '#pipeline/public/missing.ts';
 import { listProfiles } from '#pipeline/stages/profiles/repository.ts';
 import { type ProfileUsage, profileUsage } from '#pipeline/stages/profiles/usage.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
@@ -30,6 +31,8 @@ export interface BatchStatus {
   readonly replacements?: Replacement[];
   /** Only if files of the batch were withheld because they had been removed. */
   readonly returned?: ReturnedFile[];
+  /** Only when all are finished, and if no public output has some of them. */
+  readonly unpublished?: readonly Required<LackingDocument>[];
 }
 
 /** Up to this many documents are looked up one by one. For more, listing the store takes fewer requests. */

@@ -134,5 +134,9 @@ export async function endDelivery(store: Store): Promise<void> {
   for (const key of await unfinishedDeliveries(store)) await store.delete(key);
 }
 
+/** True while an import is under way, and after one that was interrupted. */
+export const hasUnfinishedDelivery = async (store: Store): Promise<boolean> =>
+  (await unfinishedDeliveries(store)).length > 0;
+
 const unfinishedDeliveries = async (store: Store): Promise<string[]> =>
   (await Array.fromAsync(store.list(unfinished), ({ key }) => key)).filter((key) => /\/\d{1,15}$/.test(key));

@@ -132,13 +132,25 @@ it('calls an export of everything outdated after a body is renamed', async () =>
   expect((await json('/v1/builds')).builds).toMatchObject([{ outdated: true }]);
 });
 
+it('says which files of an upload are not public', async () => {
+  const body = new FormData();
+  body.append('file', new Blob([new Uint8Array(await textPdf([lines.with(1, 'Date: 11 June 2024')]))]), 'june.pdf');
+  const headers = { authorization: `Bearer ${keys.owner.key}` };
+  const sent = await fetch(`${address}/v1/documents?needsApproval=true`, { method: 'POST', headers, body });
+  const { batch } = await sent.json();
+  await (await ask(`/v1/batches/${batch}/events`)).text();
+  const { unpublished } = await json(`/v1/batches/${batch}`);
+  expect(unpublished).toMatchObject([{ name: 'june.pdf', reason: 'needs-approval' }]);
+  await ask(`/v1/documents/${unpublished[0].id}`, 'DELETE');
+});
+
 it('stops a build', async () => {
   const build = await json('/v1/builds', 'POST', { kind: 'export', format: 'csv' });
   expect((await ask(`/v1/builds/${build.id}`, 'DELETE')).status).toBe(204);
   expect(await json('/v1/builds')).toEqual({ builds: [], siteFolder: site, dataset: null });
 });
 
-it("builds in the operator's folder, serves only the site's files, and forgets the build at a removal", async () => {
+it("builds in the operator's folder, serves only the site's files until a mask, and forgets the build at a removal", async () => {
   const { revision } = await json(`/v1/documents/${id}/corrections`);
   await ask(`/v1/documents/${id}/corrections`, 'POST', { revision, edits: [{ op: 'review', clear: true }] });
   const build = await json('/v1/builds', 'POST', siteBuild);
@@ -150,6 +162,9 @@ it("builds in the operator's folder, serves only the site's files, and forgets t
   for (const name of ['notes.txt', '.minutebook/manifest.ndjson', '..%2Fminutes%2Fnotes.txt'])
     expect((await file(name)).status).toBe(404);
   expect(await (await ask(`/v1/builds/${build.id}/download`)).text()).not.toContain('notes.txt');
+  await ask('/v1/masks', 'POST', { quote: 'jetty' });
+  for (const url of ['download', 'site/index.html'])
+    expect(await json(`/v1/builds/${build.id}/${url}`)).toMatchObject({ code: 'conflict' });
   await ask(`/v1/documents/${id}`, 'DELETE');
   expect((await file('index.html')).status).toBe(404);
 });

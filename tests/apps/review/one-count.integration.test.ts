@@ -139,7 +139,7 @@ describe('the same numbers and names', () => {
 
   it('come from the exports', async () => {
     const out = path.join(folder, 'csv');
-    await run('export', '--to', 'csv', '--out', out);
+    await run('export', '--to', 'csv', '--all', '--out', out);
     const table = (which: string) => csvRows(path.join(out, `${which}.csv`));
     const counted = table('meetings').filter(({ preferred }) => preferred === '1');
     expect(counted.filter(({ part }) => part === '1')).toHaveLength(counts.meetings);

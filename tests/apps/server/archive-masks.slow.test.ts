@@ -56,7 +56,7 @@ it('masks the stored documents that have the name, and touches no other', async 
   const added = (await ask('/v1/masks', request)).json();
   expect(added).toMatchObject({ mask: { applied: true }, documents: [{ id: named, places: 1, doubts: 1 }] });
   expect((await ask('/v1/masks', request)).json()).toEqual(added);
-  expect(await published(named)).toMatch(/^(?!.*Oakes).*"name":"█████.pdf"/s);
+  expect(await published(named)).toMatch(/^(?!.*Oakes).*"name":"a.pdf"/s);
   expect(await stateOf(named)).toMatchObject({ undoable: null, corrections: [{ number: 1 }] });
   expect(await stateOf(other)).toMatchObject({ corrections: [] });
   expect(fs.readdirSync(path.join(site.store, 'format'))).toContain('4.json');
@@ -85,7 +85,7 @@ it('gives nothing public while a mask is unfinished, and keeps the masks in a ba
   await expect(archive.search('bench', { public: true })).rejects.toMatchObject({ code: 'conflict' });
   expect(await json('masks', 'apply')).toMatchObject([{ mask: { id, applied: true } }]);
   const bag = newFolder();
-  await json('export', '--to', 'bagit', '--out', bag);
+  await json('export', '--to', 'bagit', '--all', '--out', bag);
   expect(fs.readFileSync(path.join(bag, 'data/metadata/archive-masks.json'), 'utf8')).toContain('Dexter Oakes');
 });
 

@@ -13,7 +13,7 @@ const run = (out: string, ...args: string[]) => minutebook(['export', '--store',
 it('writes a bag with the given fields, and reports the failed file', async () => {
   const out = emptyFolder();
   const fields = ['--bag-info', 'Source-Organization=Ærø Arkiv', '--bag-info', 'Contact-Name: A. Holm'];
-  const { code, stdout } = await run(out, '--to', 'bagit', ...fields);
+  const { code, stdout } = await run(out, '--to', 'bagit', '--all', ...fields);
   expect(code).toBe(0);
   expect(stdout).toContain('1 file failed or not yet processed, included');
   expect(stdout).not.toContain('--since');
@@ -24,6 +24,7 @@ it('writes a bag with the given fields, and reports the failed file', async () =
 
 it.each([
   [['--to', 'bagit', '--public'], 'cannot be public'],
+  [['--to', 'bagit'], 'Add --all'],
   [['--to', 'csv', '--bag-info', 'A=b'], 'needs --to bagit'],
 ])('refuses %j', async (args, message) => {
   const out = emptyFolder();

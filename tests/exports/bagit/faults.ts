@@ -34,7 +34,6 @@ export async function exportWithHook(store: Store, out: string, hook: Hook = () 
       selection: { filter: everything, onlyPublic: false, since: null },
       settings: { baseUrl: 'https://example.org/' },
       signal: new AbortController().signal,
-      onDocument: () => undefined,
     });
   } finally {
     Object.assign(fs.promises, operations);

@@ -100,7 +100,7 @@ it('holds everything only with --all, and never where a public output is', async
 
   const refused = {
     'export --to json --all --out data': 'holds a public dataset',
-    'export --to csv --out data/csv': 'holds a public dataset',
+    'export --to csv --all --out data/csv': 'holds a public dataset',
     'export --to json --out in': 'not a dataset',
     'export --to json --out minutes-store/data': 'must not contain each other',
     'export --to json --out new --since 0': 'Leave out --since',

@@ -91,7 +91,7 @@ beforeAll(async () => {
   store = await imported(files);
   meetings = await meetingsIn(store);
   originals = hashesBelow(path.join(store.place, 'originals'));
-  ended = await minutebook(['export', '--store', store.place, '--to', 'pdf', '--out', out]);
+  ended = await minutebook(['export', '--store', store.place, '--to', 'pdf', '--all', '--out', out]);
 });
 afterAll(removeFolders);
 

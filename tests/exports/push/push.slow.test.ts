@@ -155,13 +155,12 @@ describe('push', () => {
     expect(await pushChanges(order)).toMatchObject({ upserted: 2, deleted: 1 });
   });
 
-  it('stops at a damaged record without moving the cursor past it', async () => {
+  it('reports a damaged record, sends the others, and sends it once it is repaired', async () => {
     const records = ['a', 'b', 'c'].map((name) => recordOf(name, [true]));
     const { engine, store, order } = await setUp(...records);
     const get = async (key: string) => (key.includes(idOf('b')) ? Buffer.from('{') : store.get(key));
-    await expect(pushChanges({ ...order, ...withBoundary({ ...store, get }) })).rejects.toMatchObject({
-      code: 'store_corrupt',
-    });
+    const summary = await pushChanges({ ...order, ...withBoundary({ ...store, get }) });
+    expect(summary).toMatchObject({ upserted: 2, lacking: [{ id: idOf('b'), reason: 'damaged' }] });
     await pushChanges(order);
     expect(engine.titles.size).toBe(3);
   });

@@ -1,9 +1,8 @@
 // An update says what its outputs lack, for as long as they do.
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import type { PushSummary } from '#exports/push/push.ts';
-import { problemsOfData } from '#operations/updates/output-problems.ts';
-import type { Checked } from '#pipeline/public/protected-store.ts';
+import { problemsOfEntries } from '#operations/updates/output-problems.ts';
+import { type Absence, countLeftOut } from '#pipeline/public/missing.ts';
 import { clerkIn, meetings } from './clerk.ts';
 
 it('fails while the website lacks a file without an answer, or a stored output is damaged', async () => {
@@ -24,13 +23,10 @@ it('fails while the website lacks a file without an answer, or a stored output i
   expect(await run('update', '--quiet')).toMatchObject({ code: 10, stderr: expect.stringContaining('is damaged') });
 });
 
-it('counts an index as behind also for documents that this push has not sent', () => {
-  const codesWith = (document: object, summary = {}) =>
-    problemsOfData(summary as PushSummary, { one: document } as unknown as Checked).map(
-      ({ code, isAlarm }) => isAlarm && code,
-    );
-  for (const document of [{ isStale: true }, { hold: 'outdated' }, { hold: 'damaged' }])
-    expect(codesWith(document)).toEqual(['behind']);
-  expect(codesWith({ hold: 'superseded', isStale: true })).toEqual([]);
-  expect(codesWith({}, { unanswered: 2 })).toEqual(['unanswered']);
+it('raises an alarm for outdated, damaged and unanswered documents, but not for a choice', () => {
+  const alarmsFor = (absence: Absence) =>
+    problemsOfEntries(countLeftOut([{ absence }], false)).map(({ code, isAlarm }) => isAlarm && code);
+  for (const absence of ['outdated', 'damaged'] as const) expect(alarmsFor(absence)).toEqual(['behind']);
+  for (const absence of ['superseded', 'closed', 'needs-approval'] as const) expect(alarmsFor(absence)).toEqual([]);
+  expect(alarmsFor('unanswered')).toEqual(['unanswered']);
 });

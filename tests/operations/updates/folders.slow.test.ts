@@ -141,10 +141,8 @@ it('pauses a copy of the store, and follows a project that has moved', async () 
   expect(hashesBelow(original.at('site'))).toEqual(before);
 
   fs.rmSync(copy.at('site'), { recursive: true });
-  expect(await copy.update()).toMatchObject({ code: 1, states: 'unchanged failed' });
+  expect(await copy.update()).toMatchObject({ code: 0, states: 'unchanged forgotten', problems: ['new gone'] });
   expect(fs.existsSync(copy.at('site'))).toBe(false);
-  expect(await copy.run('update', '--quiet')).toMatchObject({ code: 1, stderr: expect.stringContaining('no longer') });
-  await copy.must('sources', 'dismiss', 'site');
   expect(await copy.update()).toMatchObject({ code: 0, problems: [] });
 });
 

@@ -42,7 +42,10 @@ async function print(): Promise<void> {
 
 async function exportOwn(): Promise<void> {
   const { place } = await imported({ 'scan.png': fs.readFileSync(path.join(folder, 'scan.png')) });
-  for (const [name, ...options] of [['searchable'], ['public', '--public']] as const) {
+  for (const [name, ...options] of [
+    ['searchable', '--all'],
+    ['public', '--public'],
+  ] as const) {
     await minutebook(['export', '--store', place, '--to', 'pdf', '--out', name, ...options], folder);
     const [file = ''] = fs.globSync(`${name}/*/*.pdf`, { cwd: folder });
     fs.copyFileSync(path.join(folder, file), path.join(folder, `in/${name}.pdf`));

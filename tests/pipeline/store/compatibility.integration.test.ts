@@ -111,7 +111,7 @@ describe('data from a newer release', () => {
       corrections: ['list'],
       masks: ['list'],
       push: ['--to', 'opensearch', '--url', `http://127.0.0.1:${await freePort()}`],
-      export: ['--to', 'csv', '--out', path.join(newFolder(), 'export')],
+      export: ['--to', 'csv', '--all', '--out', path.join(newFolder(), 'export')],
       publish: ['--out', path.join(newFolder(), 'site')],
       serve: ['--keys', accessKey().file, '--port', String(await freePort())],
     };

@@ -150,7 +150,7 @@ describe('in a store', () => {
   it('writes searchable PDFs with its words, and public ones in which a mask covers the line', async () => {
     const pdfOf = (paths: string[]) => paths.find((file) => file.endsWith(`${id}.pdf`)) ?? '';
     const textOf = (file: string) => execFileSync('pdftotext', [file, '-']).toString();
-    expect(textOf(pdfOf(await exported('--to', 'pdf')))).toContain('A long letter was read from Dexter Oakes');
+    expect(textOf(pdfOf(await exported('--to', 'pdf', '--all')))).toContain('A long letter was read from Dexter Oakes');
     const published = pdfOf(await exported('--to', 'pdf', '--public'));
     expect(textOf(published)).toContain('duckweed');
     expect(textOf(published)).not.toContain('Oakes');
@@ -165,7 +165,7 @@ describe('in a store', () => {
   });
 
   it('puts every version of its files in a bag', async () => {
-    const bagged = (await exported('--to', 'bagit')).filter((file) => file.includes('transcriptions'));
+    const bagged = (await exported('--to', 'bagit', '--all')).filter((file) => file.includes('transcriptions'));
     expect(bagged).toHaveLength(3);
     expect(bagged.map((file) => fs.readFileSync(file, 'utf8'))).toContain(files['page/2.xml']);
   });

@@ -5,7 +5,7 @@ import { runTask } from '#apps/cli/archive.ts';
 import { catalogueOption } from '#apps/cli/catalogue-access.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { laterInterruption } from '#apps/cli/interruption.ts';
-import { failIfLacking } from '#apps/cli/lacking.ts';
+import { failIfMissing } from '#apps/cli/lacking.ts';
 import { noRememberOption, storeOption } from '#apps/cli/options.ts';
 import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
 import { settingsOf } from '#apps/cli/settings.ts';
@@ -18,7 +18,7 @@ import { unknownAddress } from '#exports/oparl/addresses.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
 import type { InputOf } from '#operations/tasks/registry.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
-import { leftOutText, outdatedText, unclearedText, warnOfUndecided } from './uncleared.ts';
+import { leftOutText, unclearedText, warnOfUndecided } from './uncleared.ts';
 
 type ExportOptions = InputOf<'export'> & { readonly store: string; readonly catalogue?: string };
 
@@ -30,7 +30,7 @@ export function addExport(program: Command): void {
       'export records as a JSON dataset, Excel, CSV, Parquet, search feeds, open standards, PDFs or a deposit package',
     )
     .description(
-      `Writes the current records of a store into a folder or a bucket, in one of these formats:\n\n${allFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nAn export replaces the earlier one, but keeps the files that you added. --public excludes closed documents, items and attachments, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. The dataset, search feeds, open standards and all that goes to a bucket are public unless --all is given.`,
+      `Writes the current records of a store into a folder or a bucket, in one of these formats:\n\n${allFormats.map(({ name, summary }) => `  ${name.padEnd(14)}${summary}`).join('\n')}\n\nEvery format is public unless --all is given: it lacks masked text, closed business, PDF metadata and personal identity numbers. Detection is best effort, so review the output before publishing it. \`minutebook update\` keeps a public export current. An export replaces the earlier one, but keeps the files that you added.`,
     )
     .addOption(storeOption())
     .addOption(catalogueOption())
@@ -64,9 +64,9 @@ export function addExport(program: Command): void {
       'a field of bag-info.txt, such as Source-Organization; repeatable',
       (field: string, fields: string[] = []) => [...fields, field],
     )
-    .addOption(new Option('--public', 'only the public part of each record').conflicts('all'))
+    .addOption(new Option('--public', 'only the public part of each record, which is the default').conflicts('all'))
     .addOption(
-      new Option('--cleared', 'like --public, and only documents that are approved for publication').conflicts('all'),
+      new Option('--cleared', 'only the public part of documents that are approved for publication').conflicts('all'),
     )
     .option('--all', 'include closed items, closed attachments and unmasked text')
     .addOption(noRememberOption())
@@ -76,13 +76,13 @@ export function addExport(program: Command): void {
       'export --to json --out s3://dataset',
       'writes each public meeting as JSON, and remembers the bucket for `update`',
     ],
-    ['export --to xlsx --out minutes.xlsx', 'writes an Excel workbook'],
-    ['export --to parquet --out tables/', 'writes the tables of ./minutes-store for DuckDB or pandas'],
+    ['export --to xlsx --out minutes.xlsx --all', 'writes an Excel workbook of everything, for your own use'],
+    ['export --to parquet --out tables/', 'writes the public tables of ./minutes-store for DuckDB or pandas'],
     ['export --to opensearch --out feed/ --language da', 'writes bulk requests with the public part of Danish minutes'],
     ['export --to opensearch --out feed/ --since CURSOR', 'writes the index updates since an earlier export'],
-    ['export --to ndjson --out feed/ --passages --public', 'writes passages for an embedding model'],
+    ['export --to ndjson --out feed/ --passages', 'writes passages for an embedding model'],
     ['export --to akoma-ntoso --out xml/ --body council --from 2020-01-01', 'writes XML for an archive'],
-    ['export --to bagit --out bag/ --bag-info "Source-Organization=City Archive"', 'writes a deposit package'],
+    ['export --to bagit --all --out bag/ --bag-info "Source-Organization=City Archive"', 'writes a deposit package'],
   ]);
 }
 
@@ -115,8 +115,8 @@ async function exportRecords({ store, catalogue, ...options }: ExportOptions, co
     if (summary.skipped) process.exitCode = errorTable.partial.exitCode;
     if (settings.json) printJson(summary);
     else if (!settings.quiet) print(summaryText(summary, options.out, isIncremental, isFile));
-    failIfLacking(summary, settings);
-    if (!settings.json) warnOfUndecided(summary, 'dataset', 'export');
+    failIfMissing(summary, settings);
+    if (!settings.json) warnOfUndecided(summary, summary.dataset ? 'dataset' : 'export', 'export');
   } catch (error) {
     const exitCode = interruption.exitCode();
     if (exitCode === null) throw error;
@@ -151,7 +151,7 @@ function summaryText(summary: ExportSummary, out: string, isIncremental: boolean
       : '',
     unclearedText(summary),
     leftOutText(summary),
-    outdatedText(summary),
+    summary.awaitingApproval && !summary.onlyCleared ? 'For your own use, --all includes them.' : '',
     isIncremental ? `Next incremental export: --since ${cursor}` : '',
   ]
     .filter((line) => line !== '')

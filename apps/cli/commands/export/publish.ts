@@ -5,20 +5,17 @@ import pc from 'picocolors';
 import { archiveOf } from '#apps/cli/archive.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { laterInterruption } from '#apps/cli/interruption.ts';
-import { failIfLacking } from '#apps/cli/lacking.ts';
+import { failIfMissing, maxNames, namesOf } from '#apps/cli/lacking.ts';
 import { noRememberOption, storeOption } from '#apps/cli/options.ts';
 import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
 import { settingsOf } from '#apps/cli/settings.ts';
 import { counted, notice, oneLine, print, printJson } from '#apps/cli/terminal.ts';
 import type { Run, UncountedStep } from '#exports/site/documents/sources.ts';
-import { type PublishReport, type ReportedDocument, type SiteOptions, siteLocales } from '#exports/site/options.ts';
-import { editedText, releaseAdvice } from '#exports/site/report.ts';
+import { type PublishReport, type SiteOptions, siteLocales } from '#exports/site/options.ts';
+import { editedText } from '#exports/site/report.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
 import { leftOutText } from './uncleared.ts';
-
-/** Names listed for one reason. `--json` has all. */
-const maxNames = 10;
 
 /** Shorter steps are not announced. */
 const minAnnounced = 50;
@@ -114,11 +111,13 @@ async function publish(
     const hasErrors = [...report.withoutPdf, ...report.leftOut.flatMap(({ documents }) => documents)].some(
       ({ message }) => message,
     );
-    const isPartial = hasErrors || report.unanswered || report.leftOut.some(({ reason }) => reason === 'outdated');
+    const isPartial = hasErrors || report.missing.some(({ isFailure }) => isFailure);
     process.exitCode = report.written ? (isPartial ? errorTable.partial.exitCode : 0) : errorTable.bad_args.exitCode;
     if (settings.json) printJson(report);
     else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
-    failIfLacking({ unordered: report.unordered ?? [] }, settings);
+    // The report has named the others.
+    const untold = report.missing.filter(({ reason }) => reason === 'unordered' || reason === 'unfinished-import');
+    failIfMissing({ ...report, missing: untold }, settings);
     if (!settings.json && report.undecided.length > 0) notice(undecidedText(report));
     if (!settings.json && report.garbled.length > 0) notice(garbledText(report));
     if (!settings.json && report.unchecked) notice(uncheckedText(report.unchecked));
@@ -182,7 +181,7 @@ const withPages = (documents: PublishReport['garbled']): string[] =>
 
 function uncheckedText(unchecked: PublishReport['garbled']): string {
   return [
-    `${pc.yellow('warning')} ${counted(unchecked.length, 'document')} published without the items on unchecked pages. ${releaseAdvice}`,
+    `${pc.yellow('warning')} ${counted(unchecked.length, 'document')} published without the items on unchecked pages. Compare their text with the pages, and release them in \`minutebook review\` or with \`minutebook corrections release\`.`,
     ...withPages(unchecked),
   ].join('\n');
 }
@@ -192,16 +191,4 @@ function garbledText({ garbled }: PublishReport): string {
     `${pc.yellow('warning')} ${counted(garbled.length, 'document')} published with garbled text, in which a name or a closed item may be missed. Correct the text in \`minutebook review\`, and publish again.`,
     ...withPages(garbled),
   ].join('\n');
-}
-
-function namesOf(documents: readonly ReportedDocument[]): string[] {
-  const lines = documents
-    .slice(0, maxNames)
-    .map(
-      ({ id, name, message }) =>
-        `  ${pc.dim(id.slice(0, 12))}  ${oneLine(name)}${message ? `: ${oneLine(message, Infinity)}` : ''}`,
-    );
-  return documents.length > maxNames
-    ? [...lines, `  and ${documents.length - maxNames} more; --json lists all`]
-    : lines;
 }

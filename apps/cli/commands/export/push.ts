@@ -4,7 +4,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { runTask } from '#apps/cli/archive.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { listenForInterruption } from '#apps/cli/interruption.ts';
-import { failIfLacking } from '#apps/cli/lacking.ts';
+import { failIfMissing } from '#apps/cli/lacking.ts';
 import { noRememberOption, storeOption } from '#apps/cli/options.ts';
 import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
 import { type Settings, settingsOf } from '#apps/cli/settings.ts';
@@ -13,7 +13,7 @@ import { indexName, passageIndexName } from '#exports/opensearch/index-template.
 import { credentialVariables, type Engine, engineNames, validIndexName } from '#exports/push/engines.ts';
 import type { PushSummary } from '#exports/push/push.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
-import { leftOutText, outdatedText, unclearedText, warnOfUndecided } from './uncleared.ts';
+import { leftOutText, unclearedText, warnOfUndecided } from './uncleared.ts';
 
 interface PushOptions {
   readonly store: string;
@@ -98,13 +98,12 @@ function report(summary: PushSummary, settings: Settings): void {
   const notes = [
     unclearedText(summary),
     leftOutText(summary),
-    outdatedText(summary),
     withoutItems &&
       `The index lacks ${counted(withoutItems, 'document')} with no items. An index made with --passages has their text.`,
   ];
   const result = `${index} is up to date (${summary.public ? 'public part' : 'everything'}): ${documents > 0 ? changes : 'no changes'}.`;
   if (json) print(JSON.stringify(summary));
   else if (!quiet) print([result, ...notes].filter(Boolean).join(' '));
-  failIfLacking(summary, settings);
+  failIfMissing(summary, settings);
   if (!json) warnOfUndecided(summary, 'index', 'push');
 }

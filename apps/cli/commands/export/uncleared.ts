@@ -2,7 +2,7 @@
 
 import pc from 'picocolors';
 import { counted, notice } from '#apps/cli/terminal.ts';
-import type { LeftOutCounts } from '#pipeline/public/left-out.ts';
+import type { LeftOutCounts } from '#pipeline/public/missing.ts';
 
 /** Empty if there were none. */
 export function unclearedText({ uncleared, onlyCleared }: { uncleared?: number; onlyCleared?: boolean }): string {
@@ -13,15 +13,9 @@ export function unclearedText({ uncleared, onlyCleared }: { uncleared?: number; 
     : `This includes ${documents}. Add --cleared to leave such documents out.`;
 }
 
-/** Empty if there were none. */
-export function outdatedText({ outdated }: { outdated?: number }): string {
-  if (!outdated) return '';
-  return `Left out ${counted(outdated, 'outdated record')} that may hold text which the original hides. Run \`minutebook upgrade\`.`;
-}
-
 export function warnOfUndecided(
   { undecided }: { readonly undecided?: readonly string[] | undefined },
-  output: 'dataset' | 'index',
+  output: 'dataset' | 'export' | 'index',
   command: string,
 ): void {
   if (undecided)
@@ -31,10 +25,12 @@ export function warnOfUndecided(
 }
 
 /** Empty if nothing was left out. */
-export function leftOutText({ leftOutItems, awaitingApproval }: LeftOutCounts): string {
+export function leftOutText({ leftOutItems, awaitingApproval, hiddenNames }: LeftOutCounts): string {
   return [
     leftOutItems && `Left out ${counted(leftOutItems, 'item')} in all.`,
     awaitingApproval && `Waiting for approval: ${counted(awaitingApproval, 'document')}.`,
+    hiddenNames &&
+      `Hid the file name or links of ${counted(hiddenNames, 'document')}, which may give a masked word away.`,
   ]
     .filter(Boolean)
     .join(' ');

@@ -60,7 +60,7 @@ it('reads what the files show, skips the unreadable ones, and never needs LibreO
   const later = cliFor(store, withoutLibreOffice);
   expect(await later.exiting(2, 'import', folder)).toMatchObject({ known: 3 });
   const bag = path.join(newFolder(), 'bag');
-  await later.json('export', '--to', 'bagit', '--out', bag);
+  await later.json('export', '--to', 'bagit', '--all', '--out', bag);
   expect(fs.globSync('**/conversion.pdf', { cwd: bag })).toHaveLength(3);
   const [original = ''] = fs.globSync('data/objects/*/rich*.pdf', { cwd: bag });
   expect(fs.readFileSync(path.join(bag, original)).includes(sample('rtf'))).toBe(true);
