@@ -1,8 +1,8 @@
 // Writes what tells a reader of a dataset its state: the next file of `changes/`, and `datapackage.json`.
 import { randomUUID } from 'node:crypto';
 import type { ColumnType } from '#catalogue/tables/column.ts';
-import type { Destination, OutputNotes, SentFile } from '../output/destination.ts';
 import type { Missing } from '#pipeline/public/missing.ts';
+import type { Destination, OutputNotes, SentFile } from '../output/destination.ts';
 import type { Progress } from '../output/sync.ts';
 import { type DatasetTable, datasetTables } from './columns.ts';
 import { type DatasetChange, datasetVersion } from './schema.ts';

@@ -72,9 +72,7 @@ export async function readEntries(order: EntryOrder): Promise<Entries> {
   const matching = isFiltered(filter) ? await readMatches(order, file, filter) : undefined;
   const listed = await requireSnapshot(file, !!publicStore, (db) => listEntries(db, order));
   const isFilteredOut = ({ id, absence }: Entry): boolean => matching?.get(id) === false && absence !== 'superseded';
-  const all = new Map(
-    listed.map((entry) => [entry.id, isFilteredOut(entry) ? absent(entry, 'filtered') : entry]),
-  );
+  const all = new Map(listed.map((entry) => [entry.id, isFilteredOut(entry) ? absent(entry, 'filtered') : entry]));
   const shown = (): Entry[] => [...all.values()].filter(({ absence }) => !absence);
   return {
     file,

@@ -44,7 +44,9 @@ it('imports a text PDF and a scan, and exports the same records as Linux', async
   const options = ['--ocr-languages', 'dan', '--jobs', '1', '--json'];
   const linux = async () => {
     await outputOf(onLinux(['import', 'møder', '--store', 'linux-store', ...options], wine.folder));
-    await outputOf(onLinux(['export', '--store', 'linux-store', '--to', 'ndjson', '--all', '--out', 'linux'], wine.folder));
+    await outputOf(
+      onLinux(['export', '--store', 'linux-store', '--to', 'ndjson', '--all', '--out', 'linux'], wine.folder),
+    );
   };
   const [report] = await Promise.all([run('import', `${windowsFolder}\\møder`, ...options), linux()]);
   expect(JSON.parse(report)).toMatchObject({ read: 2, failed: 0, partlyRead: 0, skipped: [{ reason: 'hidden' }] });
