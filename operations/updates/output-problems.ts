@@ -27,7 +27,8 @@ const alarms: Partial<Record<Absence, string>> = { unanswered: 'unanswered', out
 const isHeld = (reason: Absence): boolean => ['held', 'unchecked', 'unordered'].includes(reason);
 
 export function problemsOfEntries({ missing, lacking = [], undecided: ids = [] }: EntriesSummary): Problem[] {
-  const failures = missing.filter(({ isFailure, reason }) => isFailure && !isHeld(reason));
+  // A file that could not be read is a problem of its source, with its own exit code.
+  const failures = missing.filter(({ isFailure, reason }) => isFailure && reason !== 'failed' && !isHeld(reason));
   return [
     ...Array.from(
       Map.groupBy(failures, ({ reason }) => alarms[reason] ?? reason),
