@@ -34,6 +34,7 @@ describe('outside pipeline/store/records', () => {
       'exports/bagit/payload.ts',
       'exports/changes/journal.ts',
       'exports/entries/digests.ts',
+      'exports/output/store-id.ts',
       'exports/site/addresses/history.ts',
       'learning/store/trials.ts',
       'operations/remove/plan.ts',
