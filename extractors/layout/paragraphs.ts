@@ -6,7 +6,7 @@
 
 import { isFilledUp, opensFilled } from './furniture/line-fillers.ts';
 import { endsSentence, isProse, linePitch, opensEntry, wrapDistances } from './line-measures.ts';
-import { hasBoldLabel, isNextField, wrapsName } from './list-lines.ts';
+import { hasBoldLabel, isNextField, wrapsEntry } from './list-lines.ts';
 import { type Line, right } from './model.ts';
 import { indentTolerance, scannedSpacing, wrapsOnScan } from './scans/wraps.ts';
 import { layoutThresholds as t } from './thresholds.ts';
@@ -89,7 +89,8 @@ function continues(
   if (Math.abs(above.size - line.size) > t.sameSizePt || !isOneWeight(above, line)) return false;
   if (startsCapitals(above, line) || startsHeading(above, line) || endsHeading(paragraph, line)) return false;
   if (isEntry(above, line) || isNextFile(first, above, line) || isNextField(first, above, line)) return false;
-  if (!isFull(above, line, rightEdge) && !runsOn(above, line, rightEdge) && !isJustified(paragraph, line)) return false;
+  if (!isFull(above, line, rightEdge) && !runsOn(paragraph, line, rightEdge) && !isJustified(paragraph, line))
+    return false;
   if (
     opensEntry(line.text) &&
     !isInitial(first, above, line) &&
@@ -221,12 +222,13 @@ function isNextFile(first: Line, above: Line, line: Line): boolean {
 /** Letters at the end of a line of a contents list: leaders, blanks and the number of a page. */
 const pageNumberEnd = 12;
 
-/** A line that breaks off early and yet goes on: it ends in a comma, or the next one begins in lower case. */
-function runsOn(line: Line, next: Line, rightEdge: number): boolean {
-  if (!isMostlyFull(line, rightEdge)) return false;
+/** A line that breaks off early and yet goes on: it ends in a comma or within a name, or the next one begins in lower case. */
+function runsOn(paragraph: readonly Line[], next: Line, rightEdge: number): boolean {
+  const line = paragraph.at(-1);
+  if (!line || !isMostlyFull(line, rightEdge)) return false;
   return (
     line.text.endsWith(',') ||
-    wrapsName(line, next) ||
+    wrapsEntry(paragraph, next) ||
     (/^\p{Ll}{2}/u.test(next.text) && !endsSentence(line.text) && !opensEntry(next.text))
   );
 }

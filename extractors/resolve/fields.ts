@@ -18,6 +18,7 @@ import { overlaps, type Span, sliceOf } from '../text/span.ts';
 import { isVenue, resolveBody } from './meeting-body.ts';
 import { resolveDate } from './meeting-date.ts';
 import { resolveOrganization } from './meeting-organization.ts';
+import { resolvePlace } from './meeting-place.ts';
 
 /** Characters before a date in which it may be given to another meeting. */
 const labelReach = 40;
@@ -159,11 +160,9 @@ function checkedFields(tagging: Tagging): FieldAnnotation[] {
   const date = resolveDate(likeliest, tagging);
   const named = fields.find(({ role }) => role === 'organization');
   const organization = resolveOrganization(named, tagging);
-  const dated = [
-    ...(organization ? [organization] : []),
-    ...fields.filter((field) => field !== likeliest && field !== named),
-    ...(date ? [date] : []),
-  ];
+  const guessed = fields.find(({ role }) => role === 'location');
+  const others = fields.filter((field) => field !== likeliest && field !== named && field !== guessed);
+  const dated = [organization, ...others, resolvePlace(guessed, tagging), date].filter((field) => field !== undefined);
   const body = resolveBody(dated, tagging);
   return [...dated.filter(({ role }) => role !== 'body'), ...(body ? [body] : [])];
 }

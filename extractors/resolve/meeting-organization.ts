@@ -7,14 +7,17 @@ import { isScanned } from './scanned.ts';
 const minRuled = 0.7;
 
 /**
- * The network goes by bold and large type, which a typescript lacks, and takes specks for words. On a scan, a name that the
- * rules are sure of therefore fills its gap, and ends its name: "~Harbour Club~ ries".
+ * The network misses a name that only a running header has. It goes by bold and large type, which a typescript lacks,
+ * and takes specks for words. On a scan, a name that the rules are sure of therefore fills its gap, and ends its name:
+ * "~Harbour Club~ ries".
  */
 export function resolveOrganization(
   likeliest: FieldAnnotation | undefined,
   { candidates, rules, isAdapted }: Tagging,
 ): FieldAnnotation | undefined {
   const { layout } = rules.segmented;
+  const running = candidates.find(({ verdict }) => verdict?.rule === 'organization-running');
+  if (!isAdapted && !likeliest && running) return { ...sourced(running, running.verdict?.entry), role: 'organization' };
   const ruled = candidates.find(
     ({ role, verdict }) => role === 'organization' && (verdict?.confidence ?? 0) >= minRuled,
   );

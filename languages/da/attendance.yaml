@@ -130,7 +130,7 @@ notNames: [fremmødte, fremmøde, mødte, mødedeltagere, stemmeberettigede, '*u
   de, herefter, derefter, efter, inden, under, desuden, endvidere, derudover, herudover, følgende, flere, andre, øvrige,
   begge, samtlige, ejer, ejere, ejerne, beboer, beboere, husstand, husstande, personer, stemmer, fuldmagt, fuldmagter,
   fuldmægtig, ejendomme, parceller, som, da, når, hvis, hvor, ved, til, fra, på, i, af, for, med, om, vedtægter,
-  konstituering, opfølgning, gennemgang, tak, punkter]
+  konstituering, opfølgning, gennemgang, tak, punkter, første, anden]
 elections: ['(som|til) {office} (blev|bliver) {name} (valgt|udpeget|foreslået)', '{office} {name}',
   '{name} (blev|bliver|er|var|blev enstemmigt|blev herefter) [enstemmigt] (valgt|udpeget|foreslået|indstillet|genvalgt) (som|til) {office}',
   '{name} (valgt|valgtes|udpeget|udpeges|udnævnes|udnævnt|foreslået|foreslås|vælges) (som|til) {office}',
@@ -163,7 +163,7 @@ remarks:
   - excused: [afbud*, med afbud, forfald, med (lovligt|gyldigt) forfald, lovligt forfald,
       på grund af (sygdom|ferie|arbejde), sygdom, syg, ferie, orlov, tjenesterejse, forhindret, arbejde, meldt afbud,
       p.g.a. …, pga. …, barsel, kursus, anden årsag, barn syg]
-  - absent: [deltog ikke i mødet,
+  - absent: [deltog ikke i mødet, fravær,
       fraværende, ikke (mødt|til stede|tilstede|fremmødt), udeblevet, uden afbud, mødte ikke]
   - remote: [online, virtuelt, virtuel, digitalt,
       (via|på|over|pr.) (teams|zoom|skype|telefon|video|videolink|link|microsoft teams), telefonisk, teams,

@@ -39,7 +39,7 @@ labels:
       (fortegnelse|oversigt|liste) over bilag, bilag i sagen, bilag til referatet, bilag til dagsordenspunktet,
       vedhæftede filer, vedhæftede bilag, vedlagte bilag, bilag til sagen, bilag til punktet,
       'bilag til (punkt|pkt.) #', bilag vedlagt,
-      vedhæftninger]
+      vedhæftninger, (udvalgte|relevante|tilhørende|sagens|åbne|offentlige) bilag]
   - next-steps: [to do, aktion, opgaver, kommende punkter, opfølgning, det videre forløb, aktionspunkter, handlinger,
       to-do]
   - other: [personale, personalemæssige konsekvenser, andre konsekvenser, øvrige konsekvenser, tværgående konsekvenser,

@@ -8,8 +8,7 @@ labels:
       sammanfattning av ärende, ärendet, ärendet i korthet, redogörelse, redogörelse för ärendet, inledning, syfte,
       utredning, bedömning, '* bedömning', förvaltningens bedömning, överväganden, motivering, motivering till beslut,
       skäl för beslut*, skäl till beslut*, beslutsmotivering, föredragning, bakgrund och syfte, beskrivning, slutsats,
-      slutsatser, presentation, diskussionsunderlag, handlingar i ärendet, underlag för beslut, underlag,
-      beslutsunderlag, ärendets bakgrund]
+      slutsatser, presentation, diskussionsunderlag, underlag, ärendets bakgrund]
   - recommendation: [förslag till beslut, förslag, beslutsförslag, förslag till beslut i *, '*s förslag',
       '*s förslag till [beslut i] *(fullmäktige|styrelsen|nämnden|mötet|stämman)',
       förslag till *(fullmäktige|styrelsen|nämnden|mötet|stämman), '*s förslag till beslut',
@@ -47,7 +46,8 @@ labels:
   - attachments: ['bilagor \(#\)', bilaga/bilagor, bilaga/or, 'bilaga\(or\)',
       bilaga, bilagor, bilageförteckning, bilagsförteckning, bilagelista, förteckning över bilagor,
       bilagor till protokollet, bil., bil, handlingar, bifogade handlingar, bilagda handlingar, bilaga till *,
-      tilläggsmaterial, kompletterande material, bifogas, bilagor till ärendet, dokument]
+      tilläggsmaterial, kompletterande material, bifogas, bilagor till ärendet, dokument,
+      'beslutsunderlag [i ärendet]', 'underlag (för|till) beslut[et]', handlingar i ärendet, ärendets handlingar]
   - next-steps: [åtgärd, åtgärder, att göra, uppföljning, fortsatt handläggning, verkställighet, tidplan, tidsplan,
       nästa steg, aktivitet, aktiviteter, uppdrag, ärendets fortsatta handläggning]
   - other: ['bilaga #', 'bil. #', 'bilaga nr #', expedieras till, expedieras, expedieras för *, expediering,

@@ -102,6 +102,8 @@ function cutAt(text: string, folded: string, at: number, span: Span, words: Name
   if (character === '→' || text.startsWith('->', at))
     return { next: at + (character === '-' ? 2 : 1), separator: 'colon' };
   if (character === ',') {
+    // "Sekretariats-, IT- og Personalechef"
+    if (/^\p{L}-, \p{L}{1,30}-[ ,]/u.test(text.slice(Math.max(0, at - 2), at + 34))) return null;
     const isInName =
       isBeforeSuffix(text, at, span.end) && longestAt(words.couples, folded, at + 2, span.end) === at + 2;
     return isInName ? null : { next: at + 1, separator: 'comma' };

@@ -119,6 +119,8 @@ function personReading(source: Source): Reading {
 /** Forms of address, offices and titles in lowercase at the start, each by itself, as long as they follow one another. */
 function prefixesOf(source: Source): { spans: Span[]; end: number } {
   const { text, folded, core, words, keys } = source;
+  const compound = compoundTitle(source);
+  if (compound) return { spans: [compound], end: compound.end + 1 };
   const spans: Span[] = [];
   let at = core.start;
   for (let i = 0; i < mostPrefixes; i++) {
@@ -133,6 +135,14 @@ function prefixesOf(source: Source): { spans: Span[]; end: number } {
     while (at < core.end && /[\s,.:/–-]/u.test(folded[at] ?? '')) at++;
   }
   return { spans, end: at };
+}
+
+/** "~Stabs- og Servicechef~ Ann Holm": a title with a shortened compound ends with that, if a whole name follows. */
+function compoundTitle({ text, folded, core, words, keys }: Source): Span | null {
+  const printed = keys === noKeys ? '' : sliceOf(text, core);
+  const [title] = /^.{0,60}\p{L}- \p{Ll}{2,3} \p{L}{4,40}(?=(?: \p{Lu}[\p{L}.'’-]{0,30}){2,5} ?$)/u.exec(printed) ?? [];
+  const span = { start: core.start, end: core.start + (title?.length ?? 0) };
+  return title && firstPhrase(words.titles, sliceOf(folded, span), keys) ? span : null;
 }
 
 /** The end of a title that is in no word list; the start if there is none. */

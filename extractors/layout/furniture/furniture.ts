@@ -4,6 +4,7 @@
 //   … text …
 //             2                   ← counts with the pages
 
+import { lexicons } from '#extractors/languages/languages.ts';
 import { romanValue } from '#extractors/text/roman-numerals.ts';
 import type { FurnitureKind, Line } from '../model.ts';
 import type { Row } from '../rows.ts';
@@ -165,9 +166,16 @@ function isAmountInRow({ line, row: [first] }: EdgeLine, found: ReadonlyMap<Line
   return /^-?\d{1,3}(?:[.,]\d{3}){1,4}(?:[.,]\d\d)?$/u.test(line.text);
 }
 
+/** Of all languages, since layout runs before the language is known. */
+const decisionLabels = new Set(
+  lexicons.flatMap(({ language }) =>
+    language.sections.labels.flatMap(([role, all]) => (role === 'decision' ? all : [])),
+  ),
+);
+
 /**
- * A label such as "Decision" happens to be the first line of some pages. It stands as often in the midst of others, or
- * there in the same type and place, or always directly above its own text. A longer heading is repeated on purpose.
+ * A label happens to be the first line of some pages. It is the word for a decision, or stands as often in the midst of
+ * others, or there in the same type and place, or always directly above its text. A longer heading is repeated on purpose.
  */
 function isLabel({ line, row }: EdgeLine, kin: readonly EdgeLine[], inBody: readonly Line[], pages: number): boolean {
   const own = new Set(kin.map((other) => other.line));
@@ -175,6 +183,7 @@ function isLabel({ line, row }: EdgeLine, kin: readonly EdgeLine[], inBody: read
   if (twins.length >= kin.length) return true;
   const isShort = line.words.length <= t.labelWords && /^\p{Lu}\p{L}{2}/u.test(line.text);
   if (!isShort || row.length > 1 || kin.length >= pages) return false;
+  if (decisionLabels.has(line.text.toLowerCase().replace(/:$/u, '')) && 2 * kin.length < pages) return true;
   const isAlike = (other: Line) =>
     Math.abs(other.size - line.size) <= t.sameSizePt && Math.abs(other.box[0] - line.box[0]) < t.indentPt;
   const headsText = ({ line: label, below }: EdgeLine) =>
@@ -263,9 +272,18 @@ function pageNumber(text: string): number | null {
   return /\d/u.test(found[1]) ? Number(found[1]) : romanValue(found[1].toLowerCase());
 }
 
+/**
+ * Sheets that are bound in without a number shift the later ones, which still rise by one. So do the numbers of items,
+ * but those have a sign, a title beside them or their text below.
+ */
 function countsWithPages(lines: readonly EdgeLine[]): boolean {
-  const offsets = lines.map((line) => (pageNumber(line.line.text) ?? 0) - line.page);
-  return (
-    offsets.length > 1 && offsets.filter((offset) => offset === offsets[0]).length >= offsets.length * t.countingShare
-  );
+  const numbers = lines.map(({ line }) => pageNumber(line.text) ?? 0);
+  const offsets = lines.map(({ page }, i) => (numbers[i] ?? 0) - page);
+  const areMost = ({ length }: readonly number[], of: number): boolean => length >= of * t.countingShare;
+  const unshifted = offsets.filter((offset) => offset === offsets[0]);
+  if (offsets.length > 1 && areMost(unshifted, offsets.length)) return true;
+  const mayBeItem = ({ line, row, below }: EdgeLine): boolean =>
+    /§|\d[.)]/u.test(line.text) || (below !== undefined && row[0] === line && line.box[0] < below.box[0] + t.indentPt);
+  const rising = numbers.filter((number, i) => number - 1 === numbers[i - 1]);
+  return rising.length > 1 && areMost(rising, numbers.length - 1) && !lines.some(mayBeItem);
 }

@@ -24,12 +24,25 @@ export function unrepeatedFurniture(page: PageRows, found: ReadonlyMap<Line, Fur
   const head = rows.slice(0, 1).filter((row) => page.page > 1 && row.baseline < zone && hasLabel(row, page.page));
   const [top] = rows;
   if (top && top.baseline < zone && isExcerptHeader(top)) head.push(top);
+  if (top && page.page > 1 && continuesItem(top)) head.push(top);
   const foot = page.rows.filter(({ baseline }) => baseline > page.height - zone).slice(-t.footerRows);
   const labelled = foot.findIndex((row) => hasLabel(row, page.page));
   const smallPrint = smallPrintOf(rows, page.height);
   return [...head, ...(labelled < 0 ? [] : foot.slice(labelled)), ...smallPrint]
     .flatMap(({ lines }) => lines.filter((line) => !found.has(line)))
     .map((line) => [line, isPageLabel(line.text, page.page) ? 'page-number' : 'running-line']);
+}
+
+const continuedWords = new Set(
+  lexicons.flatMap(({ language }) => language.general.continued.map((word) => word.replace('.', ''))),
+);
+
+/** `§ 12 continued    Case 2031/45` above the text of a page. */
+function continuesItem({ lines: [first, ...others] }: Row): boolean {
+  const words = first?.text.toLowerCase().match(/[\p{L}'’]{1,40}|\d{1,4}|§/gu) ?? [];
+  const rest = words.filter((word) => !continuedWords.has(word));
+  const isNumber = rest.length === words.length - 1 && /^§ \d{1,4}$|^\d{1,4} §$/u.test(rest.join(' '));
+  return isNumber && others.every(({ text }) => /\d/u.test(text));
 }
 
 /** `Page 12    The Courier    May 1961`: a page scanned from a periodical keeps its own number. */

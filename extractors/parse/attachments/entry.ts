@@ -6,10 +6,11 @@
 
 import type { AttachmentEntry } from '#extractors/annotations/annotation.ts';
 import { hull } from '#extractors/annotations/spans.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
 import { attachmentMatchers } from '#extractors/languages/matchers/attachments.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { fileNameOf } from '#extractors/text/file-names.ts';
-import { findPhrases, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import { findPhrases, startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { type Edge, leadingEdge, trailingEdge } from './edges.ts';
 import { type Field, labelOf, runningNumber, type Wording } from './fields.ts';
@@ -160,8 +161,15 @@ function isMarkedClosed({ title, notes, wording }: OpenRow): boolean {
 
 function isName(text: string, { lexicon, fold }: Wording): boolean {
   const plain = fold(text).replace(/[.\s]{1,4}$/u, '');
-  if (!/[\p{L}\d]{2}/u.test(text)) return false;
+  if (!/[\p{L}\d]{2}/u.test(text) || wholeIn(attachmentMatchers(lexicon).access, plain)) return false;
   const denials = findPhrases(attachmentMatchers(lexicon).notListed, plain);
   if (denials.some(({ start, end }) => start <= 1 && end >= plain.length - 2)) return false;
   return !lexicon.language.general.none.includes(plain);
+}
+
+/** "0 attachments", "2 attachments, of which 1 is new": a folded line that only counts them. */
+export function isCount(line: string, lexicon: Lexicon): boolean {
+  const [, noun = ''] = /^\d{1,2} (\p{L}{3,20})(?:[.:]?$|, \p{L})/u.exec(line) ?? [];
+  const { nouns, labels } = attachmentMatchers(lexicon);
+  return [nouns, labels].some((words) => wholeIn(words, noun));
 }

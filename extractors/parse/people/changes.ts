@@ -182,7 +182,8 @@ function peopleAt({ people, side }: CueMatch<Cue>, { layout, lexicon }: Segmente
   }
   const beside = peopleBeside(text, side === 'right' ? afterList(layout, people) : people, side, lexicon);
   const last = beside.at(-1);
-  const clause = last && side === 'right' && /\p{L}/u.test(text.slice(last.nameSpan.end, people.end));
+  const after = text.slice(last?.nameSpan.end ?? people.end, people.end).replace(/^ \(\p{Lu}\p{L}{0,5}\)/u, '');
+  const clause = last && side === 'right' && /\p{L}/u.test(after);
   return side === 'left' ? beside.slice(0, 1) : clause ? [last] : beside;
 }
 

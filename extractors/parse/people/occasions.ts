@@ -17,6 +17,7 @@ const matchersOf = perLexicon(({ language: { attendance, meeting, presence } }) 
 }));
 
 export const isAboutVote = (folded: string, lexicon: Lexicon): boolean => hasPhrase(matchersOf(lexicon).votes, folded);
+export const isAboutItem = (folded: string, lexicon: Lexicon): boolean => hasPhrase(matchersOf(lexicon).items, folded);
 
 /** What the sentence around a name is about, if not this meeting as a whole. */
 export function occasionOf(

@@ -1,11 +1,13 @@
 // Parses remarks after a name: excused, online, arrived at 6:17, alternate for someone.
 
+import { officesIn } from '#extractors/languages/attendance/roles.ts';
 import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
 import { type NameSpan, namesIn, surnameFirst } from '#extractors/languages/names/names.ts';
 import type { RemarkMeaning } from '#extractors/languages/word-lists/attendance-words.ts';
 import { fold } from '#extractors/text/folding.ts';
-import { candidatePhrases, findPhrases, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
-import { overlaps, type Span } from '#extractors/text/span.ts';
+import { candidatePhrases, findPhrases, hasPhrase, phraseMatcher } from '#extractors/text/phrases/matcher.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { findTimes } from '#extractors/text/times.ts';
 import type { AttendanceStatus } from '#schemas/record.ts';
 
@@ -31,11 +33,19 @@ export function remarksIn(text: string, span: Span, lexicon: Lexicon): Remark[] 
   for (const { meaning, match } of found) {
     if (byMeaning.has(meaning) || found.some((other) => other.meaning !== meaning && isWithin(match, other.match)))
       continue;
+    if (meaning === 'substitute' && completesPost(folded, match, lexicon)) continue;
     const after = { start: Math.min(span.end, span.start + match.end), end: span.end };
     const named = meaning === 'substitute' ? personIn(text, after, lexicon) : null;
     byMeaning.set(meaning, { meaning, span, named });
   }
   return [...byMeaning.values()];
+}
+
+/** "head ~for~ Parks and Roads": the bare word says what a post is for, unless the post is a substitute's. */
+function completesPost(folded: string, match: Span, lexicon: Lexicon): boolean {
+  if (!lexicon.language.general.functionWords.includes(sliceOf(folded, match).trim())) return false;
+  const [post = ''] = /\p{L}{3,40}(?= $)/u.exec(folded.slice(0, match.start)) ?? [];
+  return hasPhrase(nameWordsOf(lexicon).titles, post) && !officesIn(post, lexicon).includes('substitute');
 }
 
 /** "Treasurer (until 8 pm)": the words before a time of day, or before a remark on presence that opens a clause or has a number. */

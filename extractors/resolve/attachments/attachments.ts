@@ -8,6 +8,7 @@ import { attachmentMatchers } from '#extractors/languages/matchers/attachments.t
 import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { citedNumbers } from '#extractors/parse/attachments/citations.ts';
+import { isCount } from '#extractors/parse/attachments/entry.ts';
 import { accepted, type Outlined, sameVerdict, sourced } from '#extractors/tagger/decode/choice.ts';
 import { hasPhrase, startsWithPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
@@ -99,7 +100,9 @@ function namesDocument(readings: readonly Attachment[], { rules }: Outlined): At
     const from = layout.text.lastIndexOf('\n', start) + 1;
     const line = folded.slice(from, layout.text.indexOf('\n', end)).replace(/^[^:]{1,40}:\s/u, '');
     const above = folded.slice(layout.text.lastIndexOf('\n', from - 2) + 1, from);
-    const isNone = wholeIn(notListed, line.replace(/\.$/u, '')) !== null;
+    const isNone =
+      wholeIn(notListed, line.replace(/\.$/u, '')) !== null ||
+      [line, above.trim()].some((each) => isCount(each, lexicon));
     return isNone || (/^.{1,60}\):?\s$/u.test(above) && hasPhrase(negations, above));
   };
   const isPlace = (name: Span): boolean =>

@@ -4,12 +4,14 @@
 //   4. Newsletter      Bo apologises, as he has fallen behind with it.       <- he stays present
 import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
 import { regionAt } from '#extractors/annotations/regions.ts';
+import { withinLine } from '#extractors/annotations/spans.ts';
+import { attendanceThresholds as t } from '#extractors/languages/attendance/thresholds.ts';
 import { absencesIn } from '#extractors/parse/people/absences.ts';
 import { attendeeFinder, nameOf } from '#extractors/parse/people/entries.ts';
 import type { Mention } from '#extractors/parse/people/mentions.ts';
 import { occasionOf } from '#extractors/parse/people/occasions.ts';
 import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
-import { overlaps } from '#extractors/text/span.ts';
+import { overlaps, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
@@ -60,6 +62,10 @@ function isInPassing(absence: Mention, listed: Mention, tagging: Tagging): boole
         absencesIn({ start, end: start + aside.length + 2 }, segmented).length > 0));
   const isOnList = listed.rule !== 'office-holder';
   if (isSentence(absence) && isOnList && (goesOn || occasionOf(nameSpan, segmented) === 'meeting')) return true;
+  // A template repeats the absentees under each item.
+  const line = sliceOf(segmented.layout.text, withinLine(segmented.layout.text, nameSpan, t.nameReach));
+  const repeats = segmented.layout.text.split(line).length - 1;
+  if (repeats > 1 && repeats >= t.wholeAbsenceShare * segmented.items.length) return false;
   const prose = segmented.layout.blocks.filter(
     (block) => !reading.mentions.some(({ person }) => overlaps(block, person.span)),
   );

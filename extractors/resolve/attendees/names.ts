@@ -15,6 +15,7 @@ import { isSuffix } from '#extractors/text/name-suffixes.ts';
 import { hasPhrase, listMatcher, phraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
+import { isInTitle, opensOtherField } from './header-words.ts';
 
 type Attendee = Reading<AttendeeAnnotation>;
 
@@ -104,6 +105,7 @@ export function namedOnce(readings: readonly Attendee[], { rules: { segmented } 
 export function labelIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
   const { layout, folded, lexicon } = segmented;
   return readings.filter((each, i) => {
+    if (opensOtherField(nameSpanOf(each), segmented) || isInTitle(each, segmented)) return false;
     const before = readings[i - 1];
     const isParty =
       before &&
@@ -139,7 +141,7 @@ export function officerHasOffice(readings: readonly Attendee[], tagging: Tagging
   });
 }
 
-/** Being first in a list makes nobody the chair: an office is near the name, or the person is named again outside the votes. */
+/** Being first in a list makes nobody the chair: an office is near the name, or the person is named outside lists and votes. */
 export function chairHasGrounds(readings: readonly Attendee[], tagging: Tagging): Attendee[] {
   const { segmented } = tagging.rules;
   const { layout, folded, lexicon } = segmented;
@@ -157,8 +159,13 @@ export function chairHasGrounds(readings: readonly Attendee[], tagging: Tagging)
     const limit = next && /[,\n]/u.test(layout.text.slice(each.end, next.start)) ? next.start : Infinity;
     const near = folded.slice(Math.max(0, each.start - officeReach), Math.min(each.end + officeReach, limit));
     const surname = nameOf(each, segmented).split(' ').at(-1) ?? '';
-    const mentions = (text: string): number => text.split(surname).length - 1;
-    const ballots = accepted(tagging, 'vote').reduce((sum, vote) => sum + mentions(sliceOf(layout.text, vote)), 0);
-    return mentions(layout.text) - ballots > 1 || hasPhrase(officeWords(lexicon), near) ? each : { ...each, office };
+    const { mentions, movements } = tagging.rules.reading;
+    const listed = [...mentions, ...movements].map(({ person }) => person.nameSpan);
+    const listedAt = overlapIndex([...readings.map(nameSpanOf), ...listed, ...accepted(tagging, 'vote')]);
+    const isNamedAgain = layout.text
+      .matchAll(new RegExp(RegExp.escape(surname), 'gu'))
+      .some(({ index }) => listedAt({ start: index, end: index + 1 }).length === 0);
+    const hasCome = !['absent', 'excused', 'substituted'].includes(each.status);
+    return (isNamedAgain && hasCome) || hasPhrase(officeWords(lexicon), near) ? each : { ...each, office };
   });
 }

@@ -9,7 +9,7 @@ import type { Layout } from '#extractors/layout/model.ts';
 import { remarksIn } from '#extractors/parse/people/remarks.ts';
 import type { Tagging } from '#extractors/tagger/decode/choice.ts';
 import { fold } from '#extractors/text/folding.ts';
-import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import { overlaps, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength, nameSpanOf } from './names.ts';
@@ -52,7 +52,7 @@ export function rowNamesReplaced(readings: readonly Attendee[], { rules }: Taggi
  */
 export function employerIsNoPerson(readings: readonly Attendee[], { rules: { segmented } }: Tagging): Attendee[] {
   const { layout, folded, lexicon } = segmented;
-  const { stops } = nameWordsOf(lexicon);
+  const { stops, titles, functionWords } = nameWordsOf(lexicon);
   return readings.filter((each, i) => {
     const before = readings[i - 1];
     if (each.entry || !before) return true;
@@ -66,6 +66,8 @@ export function employerIsNoPerson(readings: readonly Attendee[], { rules: { seg
     const parts = folded.slice(span.start + 2, span.end - 1).split(', ');
     // A substitute may be printed with a party too, but then the name comes first.
     if (parts.length > 1) return !isPartyName(parts[0] ?? '', nameWordsOf(lexicon));
+    const noun = folded.slice(span.start + 2, each.start).trim();
+    if (wholeIn(stops, noun) && !hasPhrase(titles, noun) && !functionWords.has(noun)) return false;
     const isInstitution = hasPhrase(stops, sliceOf(folded, each)) || isVisitorTitle(sliceOf(folded, each), lexicon);
     const isWhole = each.start === span.start + 2 && each.end === span.end - 1;
     return !isInstitution && (isWhole || !hasPhrase(stops, folded.slice(each.end, span.end)));

@@ -1,9 +1,12 @@
 // Lets the entries that the rules have read overrule the network's names.
 import type { AttendeeAnnotation } from '#extractors/annotations/annotation.ts';
 import { ruleAnnotations } from '#extractors/annotations/merge.ts';
-import { overlapIndex } from '#extractors/annotations/spans.ts';
+import { overlapIndex, spansIn } from '#extractors/annotations/spans.ts';
 import { eraOf } from '#extractors/assemble/era.ts';
 import { isCallSign } from '#extractors/languages/names/name-shape.ts';
+import { linesIn } from '#extractors/layout/evidence.ts';
+import { isWrappedList } from '#extractors/layout/list-lines.ts';
+import type { Layout } from '#extractors/layout/model.ts';
 import type { Mention } from '#extractors/parse/people/mentions.ts';
 import { bestValue, type Candidate } from '#extractors/tagger/decode/candidates.ts';
 import type { Tagging } from '#extractors/tagger/decode/choice.ts';
@@ -57,7 +60,10 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
     const lengths = names.map((each) => nameLength(sliceOf(text, each)));
     const mayBeTwo = !rules.segmented.lexicon.language.attendance.twoSurnames && !/ \p{Ll}/u.test(name);
     const isFused =
-      mayBeTwo && lengths.filter((length) => length > 1).length > 1 && nameLength(name) >= 2 * usualLength(list);
+      mayBeTwo &&
+      !wraps(nameSpan, rules.segmented.layout) &&
+      lengths.filter((length) => length > 1).length > 1 &&
+      nameLength(name) >= 2 * usualLength(list);
     const isCutShort = !isRegular && nameLength(name) === 1 && lengths.some((length) => length > 1);
     if (isFused || isCutShort)
       return names
@@ -88,6 +94,10 @@ export function listsHaveRows(readings: readonly Attendee[], { rules, candidates
   });
   return [...listed, ...readings.filter((each) => !replaced.has(each))];
 }
+
+/** The name has two lines, in a list that also breaks within others. No line break stands for a comma there. */
+const wraps = (name: Span, layout: Layout): boolean =>
+  linesIn(layout, name).length > 1 && spansIn(layout.blocks, name).some(({ lines }) => isWrappedList(lines));
 
 /** The network does not know call signs. OCR may have turned the digit of some into a letter. */
 function hasCallSigns(list: readonly Mention[]): boolean {

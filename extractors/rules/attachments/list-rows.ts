@@ -145,6 +145,8 @@ function goesOn(segmented: Segmented, row: PrintedRow, next: PrintedRow, previou
   const ending = endingOf(segmented, row);
   if (ending === 'file' || (ending && [next, previous].some((each) => each && endingOf(segmented, each) === ending)))
     return false;
+  const isDated = trailingEdge(sliceOf(layout.text, row), wordingOf(segmented, row))?.fields.at(-1)?.kind === 'date';
+  if (isDated && /^\p{Lu}\p{Ll}/u.test(text)) return false;
   const [above, line] = [lastLineOf(layout, [row]), linesIn(layout, next)[0]];
   if (!above || !line || (leavesList(segmented, row, next) && !isClose(above, line))) return false;
   // A page that holds only the rest of the list does not show the width of the text.

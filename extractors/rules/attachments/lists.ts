@@ -11,7 +11,7 @@ import { attachmentMatchers } from '#extractors/languages/matchers/attachments.t
 import { linesIn } from '#extractors/layout/evidence.ts';
 import type { Line } from '#extractors/layout/model.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '#extractors/outline/model.ts';
-import { attachmentEntry } from '#extractors/parse/attachments/entry.ts';
+import { attachmentEntry, isCount } from '#extractors/parse/attachments/entry.ts';
 import { cellsOf, type List, type Row, rowOf, textOf } from '#extractors/parse/attachments/rows.ts';
 import { attachmentThresholds as t } from '#extractors/parse/attachments/thresholds.ts';
 import { fileNameOf, isSizedFile } from '#extractors/text/file-names.ts';
@@ -79,24 +79,33 @@ export function listsWithin(segmented: Segmented, part: Span): List[] {
   return [listOf(segmented, { start: block.start, end }, { start: end + colon, end: part.end })];
 }
 
-/** `Bilag  –`: a dash alone beside the label says that there are none, whatever stands below. */
+/** `Bilag  –`: a dash alone beside the label, or a full stop alone, says that there are none, whatever stands below. */
 function isNone({ layout: { text } }: Segmented, label: Span, region: Span): boolean {
-  const beside = text.slice(region.start, region.end).split('\n', 1)[0] ?? '';
-  return label.start < label.end && /^[\s:]{0,4}[-–—]{1,3}\s{0,3}$/u.test(beside);
+  const after = text.slice(region.start, region.end);
+  return label.start < label.end && /^(?:[ \t:]{0,4}[-–—]{1,3}|:?\n\.)[ \t]{0,3}(?:\n|$)/u.test(after);
 }
 
 function listOf(segmented: Segmented, label: Span, region: Span): List {
   const { text } = segmented.layout;
   const entries: Row[] = [];
   let head: Row | undefined;
+  let isCounted = false;
   for (const row of isNone(segmented, label, region) ? [] : rowsIn(segmented, region)) {
     const [first, before] = [entries[0], entries.at(-1)];
+    if (!first && isCount(sliceOf(segmented.folded, row.cells[0]?.[0] ?? row), segmented.lexicon)) {
+      isCounted = true;
+      continue;
+    }
+    // A count mostly stands for the list, so a row below it needs a number or a file name.
+    if (isCounted && !attachmentEntry(segmented, row)?.marked) break;
     const isNumbered = before && isNextEntry(segmented, before, row);
     if (entries.length >= t.entries || (!isNumbered && isText(segmented, row))) break;
     if (standsOut(segmented, leadLine(segmented, label, first), row)) break;
     if (first && leavesList(segmented, first, row)) break;
     if (!before && isHead(segmented, row)) head = row;
     if (head && sliceOf(text, head) === sliceOf(text, row)) continue;
+    // The numbers of a column that is printed after the names.
+    if (before && !/\p{L}/u.test(sliceOf(text, row))) break;
     const isBolder = before && lineAt(segmented, row)?.bold && !lineAt(segmented, before)?.bold;
     if (isBolder && !attachmentEntry(segmented, row)?.marked) break;
     if (before && !isNumbered && isRestOfEnclosure(segmented, label, row))

@@ -14,7 +14,7 @@ import { listedPeople } from './lists/lists.ts';
 import { withOfficeRows } from './lists/office-rows.ts';
 import { withRowPatterns } from './lists/row-patterns.ts';
 import { officeHolders } from './offices/office-holders.ts';
-import { isAside, missesOneItem } from './people/roll.ts';
+import { isAside, isReplacedForPart, missesOneItem } from './people/roll.ts';
 import { statedPeople } from './sentences/statements.ts';
 import { mentionOf, substitutedPeople } from './sentences/substitutions.ts';
 import { checkedPeople } from './tables/checkboxes.ts';
@@ -58,6 +58,15 @@ export function gather(segmented: Segmented, zone = attendanceZone(segmented)): 
   const lists = all
     .filter((mention) => !asides.has(mention))
     .map((mention): Mention => (missesOneItem(mention, segmented) ? { ...mention, status: 'partial' } : mention));
+  const substitutions = [
+    ...lists.flatMap(({ substituteFor }) =>
+      substituteFor ? [mentionOf(substituteFor, null, firstListOf.substitutions)] : [],
+    ),
+    ...swapped.mentions.filter((mention) => !isListed(mention, lists)),
+  ].map(
+    (each): Mention =>
+      !each.substituteFor && isReplacedForPart(each, lists, segmented) ? { ...each, status: 'partial' } : each,
+  );
   const spans = [...reported, swapped].flatMap((rule) => rule.spans);
   return {
     passages,
@@ -68,14 +77,7 @@ export function gather(segmented: Segmented, zone = attendanceZone(segmented)): 
       ...[...asides].map(({ person }) => person.span),
       ...lists.flatMap((mention) => aroundName(mention, segmented.layout.text)),
     ],
-    mentions: [
-      ...lists,
-      ...lists.flatMap(({ substituteFor }) =>
-        substituteFor ? [mentionOf(substituteFor, null, firstListOf.substitutions)] : [],
-      ),
-      ...swapped.mentions.filter((mention) => !isListed(mention, lists)),
-      ...officeHolders(passages, segmented, firstListOf.offices),
-    ],
+    mentions: [...lists, ...substitutions, ...officeHolders(passages, segmented, firstListOf.offices)],
     spans: spans.sort((a, b) => a.start - b.start),
   };
 }

@@ -2,15 +2,16 @@
 
 import type { Lexicon } from '#extractors/languages/lexicon.ts';
 import { type ListPart, listParts } from '#extractors/languages/names/names.ts';
+import { isWrappedList } from '#extractors/layout/list-lines.ts';
 import type { Line } from '#extractors/layout/model.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
-import type { Span } from '#extractors/text/span.ts';
-import { sliceOf } from '#extractors/text/span.ts';
+import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { ZoneBlock } from '../chunks/zone.ts';
 
 /** Given a span inside a paragraph, returns the parts of the list it holds. */
 export function entriesIn(text: string, zone: ZoneBlock, printed: Span, lexicon: Lexicon): ListPart[] {
   const value = beforeSentence(text, zone.block.lines, printed);
+  if (isWrappedList(linesWithin(zone.block.lines, value))) return sentenceParts(text, value, lexicon);
   const entries = wrappedEntries(text, linesOf(zone.block.lines, value)).map((entry) =>
     listParts(text, entry, lexicon),
   );
@@ -85,6 +86,9 @@ function sentenceParts(text: string, value: Span, lexicon: Lexicon): ListPart[] 
   const end = more.findIndex((parts) => parts.some((part) => part.kind === 'other'));
   return [...(first ?? []), ...(end < 0 ? more : more.slice(0, end)).flat()];
 }
+
+export const linesWithin = (lines: readonly Line[], value: Span): Line[] =>
+  lines.filter(({ words }) => words.some((word) => overlaps(word, value)));
 
 /** Splits a value at line breaks. */
 export function linesOf(lines: readonly Line[], value: Span): Span[] {

@@ -111,6 +111,9 @@ function begin(parser: ParserState, chunk: Chunk): void {
   parser.lists.push(list);
   const value = trimmed(parser.text, chunk.value);
   if (value.end > value.start) fill(parser, list, chunk, true);
+  // Nobody follows "Absent: none".
+  const parts = value.end > value.start ? partsOf(parser, chunk) : [];
+  if (parts.length === 1 && parts[0]?.kind === 'none' && /\p{L}/u.test(sliceOf(parser.text, value))) parser.open.pop();
 }
 
 function listOf(parser: ParserState, chunk: Chunk): OpenList | null {

@@ -13,13 +13,14 @@ import {
   peopleOf,
   wholeName,
 } from '#extractors/languages/names/names.ts';
+import { isWrappedList } from '#extractors/layout/list-lines.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { fold } from '#extractors/text/folding.ts';
 import { degree, nameParticles } from '#extractors/text/international.ts';
 import { isSuffix } from '#extractors/text/name-suffixes.ts';
 import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Chunk } from '../chunks/chunks.ts';
-import { linesOf } from './entries.ts';
+import { linesOf, linesWithin } from './entries.ts';
 
 interface Row {
   readonly chunk: Chunk;
@@ -62,6 +63,7 @@ function betweenSemicolons(text: string, span: Span): Span[] {
 
 function rowsOf(chunk: Chunk, segmented: Segmented): Row[] {
   const { text } = segmented.layout;
+  if (isWrappedList(linesWithin(chunk.zone.block.lines, chunk.value))) return [];
   const parts = betweenSemicolons(text, chunk.value);
   const lines = linesOf(chunk.zone.block.lines, chunk.value);
   const spans = parts.length > lines.length ? parts : lines.flatMap((line) => betweenSemicolons(text, line));

@@ -66,7 +66,10 @@ function add(people: Person[], mention: Mention, isAbsentSpouse: boolean): void 
     return;
   }
   found.mentions.push(mention);
-  if (fullness(mention) > fullness(found.main)) {
+  // The first list that spells out a name keeps it, although a later one may add a middle name.
+  const isSpelledOut =
+    found.main.rule === 'attendance-list' && /^\p{L}{2}.{0,60} \p{Lu}\p{L}/u.test(found.main.person.name);
+  if (!isSpelledOut && fullness(mention) > fullness(found.main)) {
     found.main = mention;
     found.key = { ...key, initials: key.initials ?? found.key.initials };
   } else if (key.initials) found.key = { ...found.key, initials: key.initials };
@@ -131,7 +134,8 @@ const isAway = (status: AttendanceStatus): boolean =>
 /** Precedence: substituted, partial, absent, present. A different status in the closing roll call means partial. */
 function statusOf(mentions: readonly Mention[]): AttendanceStatus {
   const standIn = mentions.filter(({ substituteFor, rule }) => substituteFor && rule === 'substitution');
-  const opening = (standIn.length ? standIn : mentions).filter(({ of }) => of !== 'closing');
+  const forItems = mentions.filter(({ status, listed }) => status === 'partial' && listed === 'present');
+  const opening = (standIn.length ? [...standIn, ...forItems] : mentions).filter(({ of }) => of !== 'closing');
   const says = (status: AttendanceStatus) => opening.some((mention) => mention.status === status);
   if (says('substituted')) return 'substituted';
   if (says('partial')) return 'partial';
