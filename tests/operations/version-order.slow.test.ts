@@ -51,7 +51,7 @@ it('publishes neither of two that nothing orders, and fails until a person has c
   });
   const exported = (to: string, ...more: string[]) =>
     run(office, 'export', '--to', to, '--out', `${office.site}-${to}`, '--no-remember', ...more);
-  expect(await exported('csv')).toMatchObject({ code: 0 });
+  expect(await exported('csv', '--all')).toMatchObject({ code: 0 });
   for (const to of ['json', 'csv', 'oparl', 'meilisearch'])
     expect(await exported(to, '--public'), to).toMatchObject(named);
   expect(fs.readFileSync(`${office.site}-csv/export.json`, 'utf8')).not.toContain('a.pdf');

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
 import { isCleared } from '#pipeline/public/clearance.ts';
+import type { Missing } from '#pipeline/public/missing.ts';
 import { publicView } from '#pipeline/public/view.ts';
 import { readAnswers } from '#pipeline/store/edits/publication-answers.ts';
 import { openFolderStore } from '#pipeline/store/objects/folder.ts';
@@ -22,10 +23,14 @@ export async function expectSamePublicText(name: string) {
   const hasAnswer = ({ record }: Meeting) => answers.get(record.file.sha256) !== undefined;
   const exported = async () => {
     const out = newFolder();
-    const { code, stderr } = await run('export', '--to', 'ndjson', '--public', '--out', out);
-    const lines = fs.readFileSync(path.join(out, 'records.ndjson'), 'utf8').split('\n').filter(Boolean);
+    const { code, stdout } = await run('export', '--to', 'ndjson', '--json', '--no-remember', '--out', out);
+    // Nothing is written while no file has an answer.
+    const { missing = [] }: { missing?: Missing[] } = JSON.parse(stdout || '{}');
+    const text = stdout && fs.readFileSync(path.join(out, 'records.ndjson'), 'utf8');
+    const lines = text.split('\n').filter(Boolean);
+    const failures = missing.filter(({ isFailure }) => isFailure).map(({ reason }) => reason);
     const words = new Set(lines.join().match(/\p{L}+/gu));
-    return { code, stderr, words, ids: lines.map((line) => JSON.parse(line).id) };
+    return { code, failures, words, ids: lines.map((line) => JSON.parse(line).id) };
   };
 
   const waiting = before.filter((meeting) => !hasAnswer(meeting) && !isCleared(meeting.record));
@@ -39,8 +44,10 @@ export async function expectSamePublicText(name: string) {
 
   const unanswered = before.filter((meeting) => !hasAnswer(meeting)).map(({ record }) => record.id);
   if (unanswered.length > 0) await json('publication', '--by-wording', '--id', ...unanswered);
-  const { code, stderr, ids } = await exported();
-  expect(code, stderr).toBe(0);
+  const { code, failures, ids } = await exported();
+  // Some stores were frozen with such a file.
+  expect(['failed', 'held', 'unchecked']).toEqual(expect.arrayContaining(failures));
+  expect(code).toBe(failures.length > 0 ? 8 : 0);
   const after = await readMeetings(store);
   expect(publicChanges(before, after)).toEqual([]);
   const due = after.filter((meeting) => !hasAnswer(meeting) && publicView(meeting.record, meeting.text).record);
