@@ -32,6 +32,12 @@ export interface Outlets {
   indexed(): Promise<string>;
 }
 
+/** An output fails while a document waits for a person to check it, which the steps of these tests bring about. */
+function isOnlyHeld(stderr: string): boolean {
+  const warnings = stderr.match(/^.{0,10}warning.*Left out .*/gm) ?? [];
+  return warnings.length > 0 && warnings.every((line) => /\((?:held|unchecked)\)/.test(line));
+}
+
 /** Another built checkout can be tested, such as an earlier release. */
 const root = process.env.FUZZ_CHECKOUT ?? path.join(import.meta.dirname, '..', '..');
 const program = path.join(root, 'bin', 'minutebook.mjs');
@@ -73,7 +79,8 @@ export async function openOutlets(
   const cli: Outlets['cli'] = async (...args) => {
     const { code, stdout, stderr } = await run(...command(...args));
     if (code === 8 && onPartial) onPartial(stdout + stderr);
-    else if (code !== 0) throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
+    else if (code !== 0 && !(code === 8 && isOnlyHeld(stderr)))
+      throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
     return stdout;
   };
   async function indexed(): Promise<string> {
