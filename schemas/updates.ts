@@ -130,6 +130,7 @@ export const sourcePreview = z.object({
     .describe('only for a web address'),
   otherLists: z.array(z.string()).optional().describe('pages that seem to list other bodies, and are not taken'),
   isAgendaSystem: z.boolean().optional(),
+  unread: z.int().optional().describe('documents whose body, day and kind show only in a download'),
   leftOut: z
     .object({ filtered: z.int(), hidden: z.int().describe('marked as hidden or closed by an agenda system') })
     .optional(),

@@ -55,6 +55,8 @@ export interface FoundDocuments {
   readonly documents: readonly { readonly address: string; readonly name: string; readonly isNew: boolean }[];
   readonly bodies: readonly FoundBody[];
   readonly isAgendaSystem: boolean;
+  /** How many of them show only in a download what they are, so that the filters may yet leave them out. */
+  readonly unread?: number;
   /** The documents that the filters leave out, and those that an agenda system marks as hidden or closed. */
   readonly leftOut: { readonly filtered: number; readonly hidden: number };
   /** The addresses of lists that seem to be of other bodies, and were left alone. */

@@ -14,11 +14,12 @@ import type { Store } from '#pipeline/store/objects/store.ts';
 import type { FailedDownload, FoundDocuments, SourceFilters } from '#schemas/web.ts';
 import { asName, type Downloaded, download, leadsToFile, nameOf } from './download.ts';
 import { type Download, earlierDownloads, keyOf, restingKeys, tellsMore, withDownload } from './earlier-downloads.ts';
-import { bodiesOf } from './filters.ts';
+import { bodiesOf, isWanted } from './filters.ts';
+import { FirstPages } from './first-pages.ts';
 import { Holdings, replyOf, type WebDocument } from './holdings.ts';
 import { listAddress } from './list-address.ts';
 import { minutesAt } from './pages/unlinked.ts';
-import type { WebContext, WebEntry } from './source.ts';
+import type { Gap, WebContext, WebEntry } from './source.ts';
 import { fileNameOf, parseAddress, withoutSecrets } from './web/address.ts';
 import { type ClientOptions, WebClient } from './web/client.ts';
 import { failureAt, withOneBan } from './web/failures.ts';
@@ -46,6 +47,7 @@ export class WebDelivery {
   readonly #store: Store;
   readonly #options: WebOptions;
   readonly #client: WebClient;
+  readonly #firstPages = new FirstPages();
   readonly #documents = new Map<string, WebDocument>();
   #resting = new Set<string>();
   /** The ids of the files that are taken down, or could not be compared last time. */
@@ -76,11 +78,13 @@ export class WebDelivery {
     };
     const [leftOut, withdrawn, otherLists]: [WebEntry[], string[], string[]] = [[], [], []];
     const isHeld = (address: string): boolean => this.#earlier.has(keyOf(address));
+    const listedAt = (address: string): Download['listed'] => this.#earlier.get(keyOf(address))?.listed;
+    const context = { ...this.#options, client: this.#client, isFile, isHeld, listedAt };
     let refused = 0;
     const converter = await acquireConverter();
     try {
       for (const url of urls) {
-        const found = await listAddress(url, { ...this.#options, client: this.#client, converter, isFile, isHeld });
+        const found = await listAddress(url, { ...context, converter });
         const start = withoutSecrets(url);
         for (const each of found.entries) this.#documents.set(keyOf(each.address), { ...each, start });
         this.failures.push(...found.gaps);
@@ -95,6 +99,7 @@ export class WebDelivery {
       await converter.release();
     }
     const entries = [...this.#documents.values()];
+    const unread = entries.filter(({ isUnread }) => isUnread).length;
     return {
       pages: this.#pages,
       documents: entries.map((each) => ({
@@ -104,6 +109,7 @@ export class WebDelivery {
       })),
       bodies: bodiesOf(entries),
       isAgendaSystem: [...entries, ...leftOut].some(({ supplied }) => supplied),
+      ...(unread > 0 && { unread }),
       leftOut: { filtered: leftOut.length - refused, hidden: withdrawn.length },
       otherLists: [...new Set(otherLists).difference(new Set(urls.map((url) => withoutSecrets(url))))],
       failedDownloads: [...this.failures],
@@ -161,8 +167,8 @@ export class WebDelivery {
     return this.#options.isRepeated === true || !this.#documents.get(key)?.isGiven;
   }
 
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.#client.close();
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all([this.#client.close(), this.#firstPages.close()]);
   }
 
   async *#entriesAt(
@@ -172,17 +178,18 @@ export class WebDelivery {
     entriesOf: EntriesOf,
   ): AsyncIterable<Entry> {
     const { log, maxBytes } = intake;
-    const { address, day, kind, stamp } = document;
+    const { address } = document;
     const [key, start] = [keyOf(address), keyOf(document.start)];
     const isListed = this.#documents.has(key);
     const file = converter.temporaryFile();
     let isCounted = !isListed;
     try {
-      const before = await this.#storedDownload(address);
+      const before = await this.#storedDownload(document);
       const rests = before && (await this.#rests(document, before, isListed));
-      const tools = { client: this.#client, converter, file, maxBytes };
-      const isUnread = before?.validators.words && !document.page && !document.content;
-      const entry = isUnread && !isListed ? await minutesAt(document, before, tools) : document;
+      const firstPage = (): Promise<string> => this.#firstPages.textOf(file, this.#options.signal);
+      const tools = { client: this.#client, converter, file, maxBytes, firstPage, gaps: [] as Gap[] };
+      const isPage = before?.validators.words && !document.page && !document.content;
+      const entry = isPage && !isListed ? await minutesAt(document, before, tools) : document;
       const got = rests ? null : await download(entry, before, tools);
       const isSame = !got || (got.validators.bytes !== undefined && got.validators.bytes === before?.validators.bytes);
       // Other bytes from another source's address may have the same words, which its own update finds out.
@@ -191,11 +198,15 @@ export class WebDelivery {
       // Without a link, a redirect to another document is a way of saying that this one is gone.
       const isRedirected = before?.validators.final && got?.validators.final !== before.validators.final;
       if (!isSame && !isListed && !document.isLeftOut && isRedirected) return this.holdings.noteReply(key, 'refusal');
-      const listing = isSame ? null : await this.#listingOf(document, got, file);
+      if (isListed) this.failures.push(...tools.gaps);
+      const own = got?.entry ?? document;
+      const isSkipped = got?.entry ? this.#isRuledOut(got.entry, before) : isSame && before?.listed?.isSkipped;
+      if (isSkipped && before?.files.length) return this.holdings.noteReply(key, 'nothing');
+      const listing = isSame || isSkipped ? null : await this.#listingOf(own, got, file);
       const stored =
         before?.files.map(({ id, ...names }) => ({ ...names, storedId: id, isFromElsewhere: true as const })) ?? [];
       const { organization } = this.#options;
-      const supplied = document.supplied && { ...document.supplied, ...(organization && { organization }) };
+      const supplied = own.supplied && { ...own.supplied, ...(organization && { organization }) };
       const sources = (listing?.sources ?? (isListed ? stored : [])).map((source) => ({
         ...source,
         address,
@@ -217,9 +228,14 @@ export class WebDelivery {
       if (!validators || opened.length < kept.length) return;
       this.holdings.noteReply(key, 'file');
       const files = (isSame && !isListed && before?.files) || opened;
-      const listed = supplied ? { day, kind, stamp } : before?.listed;
+      const { day, kind, meeting, heading } = own;
+      // Without its stamp, a document is asked for again, so its gaps last.
+      const stamp = tools.gaps.length > 0 ? undefined : own.stamp;
+      const listed = supplied
+        ? { day, kind, stamp, meeting, heading, ...(isSkipped && { isSkipped }) }
+        : before?.listed;
       const event = { event: 'downloaded', key, start, validators, files, listed } as const;
-      const isRestamped = !rests && stamp !== before?.listed?.stamp;
+      const isRestamped = (!rests && stamp !== before?.listed?.stamp) || listed?.meeting !== before?.listed?.meeting;
       if (before?.starts.has(start) && !((got || isRestamped) && tellsMore(event, before))) return;
       log?.write(event);
       this.hasLogged = true;
@@ -242,6 +258,12 @@ export class WebDelivery {
     }
   }
 
+  /** By what the file has told of itself. Whatever the filters say, one that is held gets its next version. */
+  #isRuledOut(entry: WebEntry, before?: Download): boolean {
+    const isVersion = !!before?.files.length && [before.listed?.kind, 'minutes'].includes(entry.kind);
+    return !isVersion && !isWanted(entry, this.#options);
+  }
+
   /** True if it is taken to be unchanged, without a download. */
   async #rests({ url, stamp, isGiven }: WebDocument, before: Download, isListed: boolean): Promise<boolean> {
     const isResting = this.#resting.has(before.key);
@@ -251,14 +273,15 @@ export class WebDelivery {
   }
 
   /** An import that was interrupted may have logged a file without storing it. */
-  async #storedDownload(address: string): Promise<Download | undefined> {
-    const before = this.#earlier.get(keyOf(address));
+  async #storedDownload(document: WebDocument): Promise<Download | undefined> {
+    const before = this.#earlier.get(keyOf(document.address));
+    if (before?.listed?.isSkipped) return isWanted(document, this.#options) ? undefined : before;
     if (before?.files.length === 0 && !this.#isUnasked(before.key)) return undefined;
     for (const { id } of before?.files ?? []) if (!(await this.#store.stat(keys.original(id)))) return undefined;
     return before;
   }
 
-  async #listingOf({ address, folder }: WebDocument, { name }: Downloaded, file: string): Promise<Listing> {
+  async #listingOf({ address, folder }: WebEntry, { name }: Downloaded, file: string): Promise<Listing> {
     if (name === null) return { sources: [], skipped: [{ path: address, reason: 'not a PDF by its name' }] };
     const relative = [asName(folder), name].filter(Boolean).join('/');
     return listSavedFile({ file, path: address, relative }, this.#options);

@@ -9,7 +9,7 @@ import { portalPage } from '#pipeline/readers/formats/messages.ts';
 import { wordFormatOf } from '#pipeline/readers/formats/office/word-format.ts';
 import { earlierDigestOf } from './earlier/made-documents.ts';
 import { type Download, isOld, keyOf, type Validators } from './earlier-downloads.ts';
-import type { WebEntry } from './source.ts';
+import type { Gap, WebEntry } from './source.ts';
 import { fileNameOf, withoutSecrets } from './web/address.ts';
 import { discard } from './web/body.ts';
 import type { WebClient } from './web/client.ts';
@@ -49,6 +49,8 @@ export interface Downloaded {
   /** Null for a linked file of a kind that is not imported. */
   readonly name: string | null;
   readonly validators: Validators;
+  /** What the file itself has told of an entry with `headedBy`. */
+  readonly entry?: WebEntry | undefined;
 }
 
 interface Tools {
@@ -56,6 +58,9 @@ interface Tools {
   readonly converter: Converter;
   readonly file: string;
   readonly maxBytes: number;
+  /** Gets those of a document that its source makes. */
+  readonly gaps?: Gap[];
+  firstPage?(): Promise<string>;
 }
 
 /** Saves it as `file`. Null if it needs no download. Rejects with a DownloadError. */
@@ -69,7 +74,8 @@ export async function download(
   // The markup of a page changes with every visit, so its words are compared.
   if (page && page.digest === before?.validators.words) return null;
   if (content) {
-    const { text, extension } = await content();
+    const { text, extension, gaps = [] } = await content();
+    tools.gaps?.push(...gaps);
     const words = page?.digest ?? hash('sha256', text);
     if ([words, earlierDigestOf(text)].includes(before?.validators.words ?? '')) return null;
     await writeFile(file, text, { flag: 'wx' });
@@ -106,9 +112,12 @@ export async function download(
       'not_a_document',
       `The site sent ${head.length ? 'something that is no document' : 'an empty file'}.`,
     );
+  const isNew = bytes !== before?.validators.bytes;
+  const entry = isNew ? document.headedBy?.((await tools.firstPage?.()) ?? '') : undefined;
   return {
-    name: extension && `${nameOf(document, fileName)}.${extension}`,
+    name: extension && `${nameOf(entry ?? document, fileName)}.${extension}`,
     validators: { ...validatorsOf(response), bytes },
+    entry,
   };
 }
 

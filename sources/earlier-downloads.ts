@@ -41,6 +41,10 @@ export async function earlierDownloads(store: Store): Promise<Map<string, Downlo
   return last;
 }
 
+/** A meeting without an id is known by its day and its body, which is the folder of its files. */
+export const meetingOf = ({ listed, files: [file] }: Download): string =>
+  listed?.meeting ?? `${listed?.day} ${file?.relative.split('/')[0]}`;
+
 /** For an address that no list has any more. Null if it gave no file. */
 export function entryOf({ key, listed, files: [file] }: Download): WebEntry | null {
   // The path of a file in a ZIP file goes on after the address.
@@ -68,7 +72,7 @@ const hasValidators = ({ etag, modified, words }: Validators): boolean => !!(eta
 /** A file that is made anew for each request must not fill the logs. */
 export function tellsMore(now: Pick<Logged, 'files' | 'validators' | 'listed'>, before: Download): boolean {
   const factsOf = ({ files, listed, validators: { etag, modified, final, words } }: typeof now): string =>
-    JSON.stringify([idsOf({ files }), etag, modified, final, words, listed?.day, listed?.kind, listed?.stamp]);
+    JSON.stringify([idsOf({ files }), etag, modified, final, words, listed], ['day', 'kind', 'stamp', 'meeting']);
   return isOld(before) || factsOf(now) !== factsOf(before);
 }
 

@@ -16,6 +16,8 @@ export function isWanted(entry: SourceEntry, filters: SourceFilters): boolean {
   const { from = '', exclude = [], excludeBodies = [], onlyMinutes, papers } = filters;
   const { address, name, day, body = '', kind = 'minutes', supplied } = entry;
   if (kind !== 'minutes' && (supplied ? !papers : onlyMinutes)) return false;
+  // An agenda is published before its meeting, but not years before.
+  if (!day && entry.published && Number(entry.published.slice(0, 4)) + 1 < Number(from.slice(0, 4))) return false;
   if (day ? day < from : (yearOf(entry) ?? Infinity) < Number(from.slice(0, 4))) return false;
   // The address of a system's file says nothing about it.
   const texts = [body, name, supplied ? '' : decoded(address.replace(/^https?:\/\/[^/]{1,300}/, ''))].map(plain);

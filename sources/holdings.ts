@@ -1,5 +1,5 @@
 // Finds out which of the files that web sources have brought their publishers still show.
-import { type Download, entryOf, keyOf } from './earlier-downloads.ts';
+import { type Download, entryOf, keyOf, meetingOf } from './earlier-downloads.ts';
 import type { Chosen } from './list-address.ts';
 import type { WebEntry } from './source.ts';
 import { DownloadError } from './web/failures.ts';
@@ -34,7 +34,7 @@ interface Place {
   readonly isRevoked: boolean;
   /** Undefined if the part of the list that would have it was not read. */
   readonly isLinked: boolean | undefined;
-  /** An agenda system may still serve what it has deleted. */
+  /** It is of an agenda system, which may still serve what it has deleted, and gives no other meeting its address. */
   readonly needsLink: boolean;
 }
 
@@ -54,7 +54,7 @@ export type Neighbours = Pick<Place, 'followers' | 'forerunners'>;
 export function sightingOf({ places }: HeldFile, isReused: (place: Neighbours) => boolean): Sighting {
   if (places.some(({ reply }) => reply === 'file')) return 'shown';
   if (places.some(({ reply }) => reply === undefined)) return 'unknown';
-  return places.every((place) => !place.isRevoked && isReused(place)) ? 'shown' : 'gone';
+  return places.every((place) => !place.isRevoked && !place.needsLink && isReused(place)) ? 'shown' : 'gone';
 }
 
 /** Its maps and sets go by the keys of addresses. */
@@ -77,7 +77,8 @@ export class Holdings {
     this.#canWait = canWait;
   }
 
-  noteListing(start: string, { entries, leftOut, withdrawn = [], covers, gaps, isComplete }: Chosen): void {
+  noteListing(start: string, listing: Chosen): void {
+    const { entries, leftOut, withdrawn = [], covers, gaps, isComplete } = listing;
     this.starts.push(start);
     for (const { address } of [...entries, ...leftOut]) this.#links.set(keyOf(address), true);
     const isEmpty = gaps.some(({ code }) => code === 'no_documents' || code === 'no_minutes');
@@ -89,6 +90,7 @@ export class Holdings {
       new Map(leftOut.map((each) => [keyOf(each.address), each])),
       new Set(withdrawn.map(keyOf)),
     ];
+    const [meetings, spare] = [new Set(listing.meetings), new Set(listing.spare?.map(keyOf))];
     for (const download of this.#earlierAt(start)) {
       const { key, listed, validators } = download;
       const other = others.get(key);
@@ -97,12 +99,14 @@ export class Holdings {
       const isCovered = (isComplete || gaps.length > 0) && (!listed || !!covers?.(listed));
       const isAlike = other ? !listed || (other.kind === listed.kind && other.stamp === listed.stamp) : !isCovered;
       const isMissed = !other && isCovered && isComplete;
-      // A document that was made from the replies of an agenda system has no address of its own to ask.
-      const entry = other ?? (listed && validators.words ? null : entryOf(download));
+      const isRetracted = !other && listed?.kind === 'minutes' && meetings.has(meetingOf(download)) && !spare.has(key);
+      // A document that was made from an agenda system's replies, or found by its sitemap, has no address of its own to ask.
+      const entry = other ?? (listed && (validators.words || listed.heading !== undefined) ? null : entryOf(download));
       const isUnwanted = !!other && ![listed?.kind, 'minutes', undefined].includes(other.kind);
-      if (isMissed) this.#links.set(key, false);
+      if (isMissed || isRetracted) this.#links.set(key, false);
       if (isMissed || (!other && isCovered && isInOrder && !listed)) this.#dropped.add(key);
       if (hidden.has(key)) this.#replies.set(key, 'deleted');
+      else if (isRetracted) this.#replies.set(key, 'nothing');
       else if (isAlike && this.#canWait(download)) this.#replies.set(key, 'file');
       else if (entry) this.#unlisted.set(key, { ...entry, start, isLeftOut: !!other, isUnwanted });
       else if (isMissed && isSystem) this.#replies.set(key, 'nothing');

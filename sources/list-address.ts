@@ -19,7 +19,7 @@ export async function listAddress(url: URL, context: WebContext): Promise<Chosen
   if (withPermission) client.permit(url);
   const listing = await crawl(url, context, portalsOf(context, url));
   const { wanted = [], others = [] } = Object.groupBy(newestFirst(listing.entries), (entry) =>
-    entry.isGiven || isWanted(entry, context) ? 'wanted' : 'others',
+    entry.isGiven || isWanted(entry.isUnread ? { ...entry, kind: undefined } : entry, context) ? 'wanted' : 'others',
   );
   const older = wanted.splice(maxDocuments);
   const message = `Only the newest ${wanted.length} of at least ${wanted.length + older.length} documents are taken.`;

@@ -19,6 +19,12 @@ export interface SourceEntry {
   readonly supplied?: Supplied | undefined;
   /** It changes whenever the document does, so a quick update asks for no document that still has it. */
   readonly stamp?: string | undefined;
+  /** A digest of what its agenda system calls its meeting. */
+  readonly meeting?: string | undefined;
+  /** The day on which it was published. It stands in for an unknown `day`. */
+  readonly published?: string | undefined;
+  /** Only a download can tell its kind now, and also its day and body if it has none. */
+  readonly isUnread?: boolean | undefined;
 }
 
 /** A document that its source has made itself, as from JSON or from several pages. */
@@ -26,6 +32,8 @@ export interface Content {
   readonly extension: 'html';
   /** It is stored as UTF-8, and parsed in the sandbox like any other file. */
   readonly text: string;
+  /** The parts that it lacks. */
+  readonly gaps?: readonly Gap[];
 }
 
 export interface WebEntry extends SourceEntry {
@@ -45,6 +53,10 @@ export interface WebEntry extends SourceEntry {
   readonly mayBePage?: boolean | undefined;
   /** Called instead of a download. Rejects with a DownloadError. */
   readonly content?: (() => Promise<Content>) | undefined;
+  /** Of a PDF whose first line tells what its list does not: that line, if it is known. */
+  readonly heading?: string | undefined;
+  /** Gives the entry of such a PDF, from the text of its first page. */
+  readonly headedBy?: ((text: string) => WebEntry | undefined) | undefined;
 }
 
 /** What could not be listed, with the reason and advice. `failureAt` makes one. */
@@ -59,6 +71,10 @@ export interface SourceListing<Entry extends SourceEntry = WebEntry> {
   readonly isComplete: boolean;
   /** The addresses that an agenda system marks as deleted, hidden or closed. */
   readonly withdrawn?: readonly string[];
+  /** The meetings whose minutes an agenda system has all named, by each name that `meetingOf` may give them. */
+  readonly meetings?: readonly string[];
+  /** The addresses that it may still give for them, although they are no entries. */
+  readonly spare?: readonly string[];
   /** The entries of an agenda system that are of other bodies than the given page. */
   readonly passedOver?: readonly Entry[];
   /** False for an entry of a day or a kind that was not asked for. Default: true for all. */
@@ -80,6 +96,8 @@ export interface WebContext extends SourceFilters {
   isFile(address: string): boolean;
   /** The same, also for a document that was made from replies or pages. Default: `isFile`. */
   isHeld?(address: string): boolean;
+  /** What an earlier import has noted of the entry at this address. */
+  listedAt?(address: string): Pick<WebEntry, 'heading' | 'stamp'> | undefined;
   readonly onPage?: ((pages: number, documents: number) => void) | undefined;
 }
 
@@ -94,6 +112,8 @@ export interface Portal {
 /** Asked about each address before its request, and again with the reply if that is a page or JSON. */
 export type PortalAt = (url: URL, reply?: LinkedPage | 'json') => Portal | null;
 
+const dayOf = ({ day, published }: SourceEntry): string => day ?? published ?? '';
+
 /** Entries without a day keep their order, after the others. */
 export const newestFirst = <Entry extends SourceEntry>(entries: readonly Entry[]): Entry[] =>
-  entries.toSorted(({ day: one = '' }, { day: other = '' }) => Number(one < other) - Number(one > other));
+  entries.toSorted((one, other) => Number(dayOf(one) < dayOf(other)) - Number(dayOf(one) > dayOf(other)));

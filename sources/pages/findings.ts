@@ -56,7 +56,8 @@ export class Findings {
     const listing = await portal.list();
     if (!listing) return false;
     this.#portals.set(portal.key, listing);
-    const bodies = [...new Set(listing.entries.flatMap(({ body }) => body || []))];
+    // A list that does not name the bodies is taken whole.
+    const bodies = [...new Set(listing.entries.flatMap(({ body, headedBy }) => (!headedBy && body) || []))];
     const own = new Set(bodies.filter((body) => isOwn(body, bodies)));
     for (const entry of listing.entries)
       if (own.size === 0 || own.has(entry.body ?? '')) this.#add(entry);
@@ -108,6 +109,8 @@ export class Findings {
       isComplete: this.isComplete && (this.entries.size > 0 || portals.length > 0),
       otherLists: [...this.otherLists],
       withdrawn: portals.flatMap(({ withdrawn = [] }) => withdrawn),
+      meetings: portals.flatMap(({ meetings = [] }) => meetings),
+      spare: portals.flatMap(({ spare = [] }) => spare),
       covers: (entry) => portals.length > 0 && portals.every(({ covers }) => covers?.(entry) ?? true),
     };
   }

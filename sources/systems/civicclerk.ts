@@ -9,6 +9,7 @@ const page = z.object({ value: z.array(z.unknown()), '@odata.nextLink': webUrl.n
 const file = z.object({ fileId: z.int(), type: optionalText, name: optionalText, publishOn: optionalText });
 
 const event = z.object({
+  id: z.int().nullish(),
   eventName: optionalText,
   startDateTime: localDay,
   categoryId: z.int().nullish(),
@@ -51,6 +52,7 @@ export const civicClerk: AgendaSystem = {
       // A client without categories has all its events in one.
       const isNamed = !/^(?:general|default|meetings?)?$/i.test(own.categoryName);
       yield {
+        id: own.id,
         day: own.startDateTime,
         title: own.eventName,
         body: isNamed ? own.categoryName : bodyInTitle(own.eventName),

@@ -9,7 +9,7 @@ import type { AgendaSystem, SystemFile, SystemMeeting } from './system.ts';
 
 type Body = PortalPage['bodies'][number];
 
-const filePath = /\/ViewFile\/(Minutes|Agenda)\/_(\d\d)(\d\d)(\d{4})-\d{1,10}$/i;
+const filePath = /\/ViewFile\/(Minutes|Agenda)\/_(\d\d)(\d\d)(\d{4})-(\d{1,10})$/i;
 
 /** Over a long range the search drops rows in silence, as in a reply of 484 where 578 were due. A month has about 50. */
 const doubtfulRows = 100;
@@ -29,17 +29,18 @@ function meetingsOf(
 ): SystemMeeting[] {
   return rows.flatMap(({ title, links }) => {
     const files = new Map<string, SystemFile>();
-    let day = '';
+    let [day, id] = ['', ''];
     for (const link of links) {
       // Without its query, which asks for HTML or the packet, the address gives the PDF.
       const url = Object.assign(new URL(link), { search: '', hash: '' });
-      const [, label, month, date, year] = filePath.exec(url.pathname) ?? [];
+      const [, label, month, date, year, number = ''] = filePath.exec(url.pathname) ?? [];
       if (!label) continue;
       day = `${year}-${month}-${date}`;
+      if (!id || /agenda/i.test(label)) id = number;
       files.set(url.href, { url, name: label, kind: /minutes/i.test(label) ? 'minutes' : 'agenda' });
     }
     if (z.iso.date().safeParse(day).success)
-      return { day, title, body: name, organization, files: [...files.values()] };
+      return { id, day, title, body: name, organization, files: [...files.values()] };
     if (links.some((link) => /\/ViewFile\/Minutes\//i.test(link))) doubt(`Minutes of ${name} have no valid day.`);
     return [];
   });

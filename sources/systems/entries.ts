@@ -8,6 +8,8 @@ import { withoutLetterSpacing } from '#extractors/text/normalisation.ts';
 import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import { cleanText } from '#pipeline/stages/edits/metadata/values.ts';
 import { type Supplied, statusColumn } from '#schemas/edits/supplied.ts';
+import { asName } from '../download.ts';
+import { keyOf } from '../earlier-downloads.ts';
 import type { WebEntry } from '../source.ts';
 import { withoutSecrets } from '../web/address.ts';
 import type { SystemFile, SystemMeeting } from './system.ts';
@@ -46,8 +48,16 @@ function namesOtherDay(name: string, day: string): boolean {
   return written !== undefined && partsOf(written) !== partsOf(day);
 }
 
+const digestOf = ({ id }: SystemMeeting): string | undefined => (id ? keyOf(String(id)) : undefined);
+
+/** What `meetingOf` may give for its files. */
+export const namesOf = (meeting: SystemMeeting): string[] => [
+  digestOf(meeting) ?? '',
+  `${meeting.day} ${asName(tidy(meeting.body) || tidy(meeting.title))}`,
+];
+
 export function entriesOf(meeting: SystemMeeting): WebEntry[] {
-  const { day } = meeting;
+  const { day, published, isUnread, heading, headedBy } = meeting;
   const [title, body, organization] = [tidy(meeting.title), tidy(meeting.body), tidy(meeting.organization)];
   const named = meeting.files
     .map((file) => ({ ...file, name: tidy(file.name) }))
@@ -73,7 +83,7 @@ export function entriesOf(meeting: SystemMeeting): WebEntry[] {
         : 'published';
     // Where only the field says that these are minutes, the text decides.
     const isSure = isMinutes ? !isCancelled && kindOfLabel(name) === 'minutes' : !file.isLoneExtract;
-    const isOfDay = !isMinutes || !namesOtherDay(name, day);
+    const isOfDay = day !== '' && (!isMinutes || !namesOtherDay(name, day));
     const supplied: Supplied = {
       ...(organization && { organization }),
       ...(body && { body }),
@@ -87,13 +97,15 @@ export function entriesOf(meeting: SystemMeeting): WebEntry[] {
       name: isOfDay && !name.includes(day) ? `${day} ${name}` : name,
       folder: body || title,
       kind,
-      day,
+      day: day || undefined,
+      meeting: digestOf(meeting),
       body: body || title,
       supplied,
       stamp: stamp ? hash('sha256', stamp).slice(0, 16) : undefined,
       content,
       isFramed,
       mayBePage,
+      ...(headedBy && { published, isUnread, heading, headedBy: (text: string) => entriesOf(headedBy(text))[0] }),
     };
   });
 }

@@ -1,10 +1,12 @@
 // FirstAgenda: hosts such as dagsordener.NAME.dk, with the API at /api/agenda. Its minutes are JSON, and become HTML.
 import * as z from 'zod';
+import type { Gap } from '../source.ts';
+import { withoutSecrets } from '../web/address.ts';
+import { DownloadError, failureAt } from '../web/failures.ts';
+import { bodyName, id, isSettled, meetingAt, meetingsInSitemaps, organizationAt } from './firstagenda-sitemaps.ts';
 import { row, section, stated, tag } from './html.ts';
-import { listOf, localDay, optionalText, type Session } from './session.ts';
+import { listOf, localDay, optionalText, type Session, webUrl } from './session.ts';
 import type { AgendaSystem, SystemFile } from './system.ts';
-
-const id = z.string().regex(/^[\w-]{1,64}$/);
 
 const committee = z.object({ Id: z.string(), Navn: z.string(), Moeder: z.array(z.unknown()).nullable() });
 const header = z.object({ Dato: z.string(), Navn: optionalText, Afsluttet: z.boolean(), ReleasedDate: optionalText });
@@ -34,16 +36,9 @@ const meeting = z.object({
 });
 type Meeting = z.output<typeof meeting>;
 
-/** No reply tells that minutes were corrected, which happens soon after the meeting. */
-const correctionMilliseconds = 45 * 24 * 3_600_000;
-
 /** Some councils call their minutes "Dagsorden" too. */
 const isMinutes = ({ Afsluttet, Navn }: z.output<typeof header>): boolean =>
   Afsluttet || /referat|protokol/i.test(Navn);
-
-/** Without the term of office: "Byrådet 2022-2025". */
-const bodyName = (name: string): string =>
-  name.slice(0, 200).replace(/^[.\s]{1,9}|[\s(]{1,3}\d{4} ?[-–] ?\d{2,4}\)?\s{0,9}$/g, '');
 
 /** "Lukket: Salg af grund", "Salg af grund (lukket punkt)" */
 const closedTitle = /^\W{0,3}lukket(?: punkt| sag)?\s{0,3}(?:[:).–-]|$)|[(–-] ?lukket(?: punkt| sag)?\)?\s{0,3}$/i;
@@ -97,6 +92,20 @@ function documentOf({ Udvalg, Moede, Dagsordenpunkter: items }: Meeting, page: U
     .join('\n');
 }
 
+/** An open item may be only a PDF, so that its text is missing from the document. */
+function gapsOf({ Dagsordenpunkter: items }: Meeting, page: URL): Gap[] {
+  const closed = closedItems(items);
+  return items.flatMap((each, at) => {
+    const fields = each.Felter ?? [];
+    const link = fields.find(({ Link }) => Link)?.Link;
+    if (!link || closed.has(each) || fields.some(({ Html, Tekst }) => Html || Tekst)) return [];
+    const message = `Item ${each.Punktnummer || at + 1} of ${page.href} is only a PDF, so the meeting lacks its text.`;
+    const advice = 'Save this PDF with a browser, and import it. Then run `minutebook sources dismiss`.';
+    const address = withoutSecrets(webUrl.safeParse(URL.parse(link, page.href)?.href).data ?? page);
+    return { ...failureAt(address, new DownloadError('incomplete', message, { advice })), isGap: true };
+  });
+}
+
 function attachmentsOf(root: URL, { Dagsordenpunkter: items }: Meeting): SystemFile[] {
   const closed = closedItems(items);
   return items.flatMap((each) =>
@@ -121,17 +130,16 @@ async function filesOf(
   const url = new URL(`api/agenda/dagsorden/${own.Id}`, root);
   const reply = needsReply ? await session.json(url, meeting).catch((error) => session.gap(url, error)) : undefined;
   const kind = isMinutes(reply?.Moede ?? own) ? 'minutes' : 'agenda';
-  const isSettled = Date.parse(own.Dato) < Date.now() - correctionMilliseconds;
   const document: SystemFile = {
     url,
-    address: new URL(`vis/pdf/dagsorden/${own.Id}`, root),
+    address: meetingAt(root, own.Id),
     name: kind === 'minutes' ? 'Referat' : 'Dagsorden',
     kind,
-    stamp: isSettled ? `${kind} ${own.ReleasedDate}` : undefined,
-    content: async () => ({
-      extension: 'html',
-      text: documentOf(await session.json(url, meeting), new URL(`vis?id=${own.Id}`, root)),
-    }),
+    stamp: isSettled(own.Dato) ? `${kind} ${own.ReleasedDate}` : undefined,
+    async content() {
+      const [data, page] = [await session.json(url, meeting), new URL(`vis?id=${own.Id}`, root)];
+      return { extension: 'html', text: documentOf(data, page), gaps: gapsOf(data, page) };
+    },
   };
   return [document, ...(reply ? attachmentsOf(root, reply) : [])];
 }
@@ -147,19 +155,23 @@ export const firstAgenda: AgendaSystem = {
     if (meetingId) return { root: new URL('/', origin), meetingId, isGuess: true, isLikely: isNamed };
     // Its start page is a script, which fetches the list.
     const isLike = typeof reply === 'object' && (reply.needs === 'scripts' || /dagsord|firstagenda/i.test(reply.title));
-    if (pathname !== '/' || !(isNamed || isLike)) return null;
+    if (!/^\/(?:sitemap\.xml)?$/i.test(pathname) || reply === 'json') return null;
     const bodyId = searchParams.get('request.kriterie.udvalgId');
-    return { root: new URL('/', origin), bodyId, isGuess: true, isLikely: isNamed };
+    // Any host that the user names may be a portal.
+    return { root: new URL('/', origin), bodyId, isGuess: true, isLikely: isNamed, isAside: !(isNamed || isLike) };
   },
 
-  async *meetings({ root, bodyId, meetingId }, session) {
+  async *meetings(location, session) {
+    const { root, bodyId, meetingId } = location;
     const url = new URL('api/agenda/udvalgsliste', root);
-    const reply = await session.json(url, z.looseObject({ Udvalg: z.looseObject({}) }));
+    const reply = await session.json(url, z.looseObject({ Udvalg: z.looseObject({}) })).catch((error: unknown) => {
+      // An outage must not change the route, which would replace every document.
+      if (!(error instanceof DownloadError) || error.code === 'unavailable') throw error;
+      return error;
+    });
+    if (reply instanceof DownloadError) return yield* meetingsInSitemaps(location, session, reply);
     session.isRecognised = true;
-    const title = await session.titleAt(root);
-    const organization = /Region \p{Lu}\p{L}{1,30}|(?:\p{Lu}[\p{L}-]{1,30} ){1,2}(?:Regionsk|K)ommune/u.exec(
-      title,
-    )?.[0];
+    const organization = await organizationAt(root, session);
     const recent = session.context.quick?.meetingsFrom ?? '';
     for (const { Id, Navn, Moeder } of session.valid(url, Object.values(reply.Udvalg).flat(), committee)) {
       if (bodyId && bodyId.toLowerCase() !== Id.toLowerCase()) continue;

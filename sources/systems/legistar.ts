@@ -175,6 +175,9 @@ export const legistar: AgendaSystem = {
       const wantsMore = session.wantsAttachments(meeting) && !isHidden && (own.EventAgendaFile ?? own.EventMinutesFile);
       yield {
         ...meeting,
+        id: own.EventId,
+        // Only its page can retract the minutes that are known by that page.
+        spare: [webUrl.safeParse(own.EventInSiteURL).data ?? []].flat(),
         title: `${own.EventBodyName} ${own.EventComment.slice(0, 30)}`,
         isHidden,
         isCancelled: cancelled.test(own.EventAgendaStatusName),

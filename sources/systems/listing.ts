@@ -1,8 +1,9 @@
 // Lists the meetings of an agenda system as entries and gaps.
 import { isWanted } from '../filters.ts';
 import type { SourceListing, WebContext, WebEntry } from '../source.ts';
+import { withoutSecrets } from '../web/address.ts';
 import { DownloadError } from '../web/failures.ts';
-import { addressOf, entriesOf } from './entries.ts';
+import { addressOf, entriesOf, namesOf } from './entries.ts';
 import { Session } from './session.ts';
 import type { AgendaSystem, Location } from './system.ts';
 
@@ -18,7 +19,7 @@ export async function listSystem(
 ): Promise<SourceListing | null> {
   const session = new Session(system.name, context, given);
   const [entries, withdrawn] = [new Map<string, WebEntry>(), new Set<string>()];
-  const wanted = new Set<string>();
+  const [wanted, whole, spare] = [new Set<string>(), new Set<string>(), new Set<string>()];
   let meetings = 0;
   try {
     for await (const meeting of system.meetings(location, session)) {
@@ -27,6 +28,8 @@ export async function listSystem(
         meeting.isHidden || isHidden ? 'hidden' : 'open',
       );
       for (const file of hidden) withdrawn.add(addressOf(file));
+      for (const name of meeting.isPartial ? [] : namesOf(meeting)) whole.add(name);
+      for (const url of meeting.spare ?? []) spare.add(withoutSecrets(url));
       // A joint meeting is listed under each of its bodies, and a report under each meeting that treats it.
       for (const entry of entriesOf({ ...meeting, files: open })) {
         // An attachment may be anybody's.
@@ -45,7 +48,7 @@ export async function listSystem(
   }
   for (const address of withdrawn) entries.delete(address);
   const { gaps, pages, skipped } = session;
-  const hasAny = entries.values().some(({ kind }) => context.papers || kind === 'minutes');
+  const hasAny = entries.values().some(({ kind, isUnread }) => context.papers || isUnread || kind === 'minutes');
   if (!hasAny && gaps.length === 0 && withdrawn.size === 0 && skipped.meetings === undefined)
     session.gap(given, new DownloadError('no_minutes', `${system.name} lists no minutes here.`));
   return {
@@ -54,6 +57,8 @@ export async function listSystem(
     pages,
     isComplete: gaps.length === 0,
     withdrawn: [...withdrawn],
+    meetings: [...whole],
+    spare: [...spare],
     covers: ({ day = '', kind }) =>
       day >= (skipped.meetings ?? '') && (kind !== 'attachment' || day >= (skipped.attachments ?? '')),
   };

@@ -5,7 +5,7 @@ import * as z from 'zod';
 import { DownloadError } from '../web/failures.ts';
 import { row, section, tag } from './html.ts';
 import { type Listed, meetingsOnPages, pageOf, parameter, readMeetingPage, withSchemeOf } from './moderngov-pages.ts';
-import { listOf, optionalText, type Session, today, webUrl } from './session.ts';
+import { inside, listOf, optionalText, type Session, today, webUrl } from './session.ts';
 import type { AgendaSystem, Location, SystemFile, SystemMeeting } from './system.ts';
 
 const id = z.string().regex(/^\d{1,10}$/);
@@ -15,9 +15,6 @@ const day = z
   .string()
   .transform((text) => text.split('/').reverse().join('-'))
   .pipe(z.iso.date());
-/** The elements of one name in a list, which is an empty text if it has none. */
-const inside = <Value>(name: string, entry: z.ZodType<Value>): z.ZodType<Value[]> =>
-  z.preprocess((list) => Object(list)[name], listOf(entry));
 
 const count = z.coerce.number().optional();
 const committees = z.object({ committees: z.object({ committeescount: count, committee: listOf(z.unknown()) }) });
@@ -82,9 +79,11 @@ function documentOf(body: string, own: Meeting): string {
     ...['Present', 'In attendance', 'Apologies', 'Absent'].map((label) =>
       row(label, people.get(label)?.map(nameOf).join(', ') ?? ''),
     ),
-    ...open.map(
+    // An item whose minute is not shown keeps its number, so that the meeting does not look whole.
+    ...own.agendaitems.map(
       (each) =>
-        tag('h2', `${each.fulldisplaynumberformat} ${each.agendaitemtitle}`) + section(each.minutesnonemptyhtmlbody),
+        tag('h2', `${each.fulldisplaynumberformat} ${isClosed(each) ? 'Restricted item' : each.agendaitemtitle}`) +
+        (open.includes(each) ? section(each.minutesnonemptyhtmlbody) : ''),
     ),
   ].join('\n');
 }
@@ -125,9 +124,10 @@ async function meetingOf(root: URL, listed: Listed, hasService: boolean, session
   if (own && !own.minutepublished && !wantsPapers) return { ...facts, files: withdrawn };
   const text = own ? documentOf(listed.body, own) : '';
   const page = await readMeetingPage(address, session).catch((error: unknown) => {
-    // Printed minutes that are held must not give way to their text because a page fails.
+    // The text stands in for printed minutes only if none are held, and there is no page that may be read.
     const isNeeded = !own || isPrinted || (own.minutepublished && !text);
-    if (isNeeded || !(error instanceof DownloadError) || error.code === 'unavailable') throw error;
+    const isAbsent = error instanceof DownloadError && ['not_found', 'forbidden_by_robots'].includes(error.code);
+    if (isNeeded || !isAbsent) throw error;
   });
   const papers = page?.papers.filter(({ kind }) => wantsPapers && (!own || kind === 'agenda')) ?? [];
   const withFiles = (files: readonly SystemFile[]): SystemMeeting => ({
@@ -141,7 +141,7 @@ async function meetingOf(root: URL, listed: Listed, hasService: boolean, session
   if (text) return withFiles([{ ...minutes, url, stamp: text, content }]);
   if (own?.agendaitems.length && own.agendaitems.every(isClosed)) return withFiles([{ ...minutes, isHidden: true }]);
   session.doubt(address, 'This meeting has minutes, but neither a printed file nor the web service gives them.');
-  return withFiles([]);
+  return withFiles(withdrawn);
 }
 
 function checkCount(url: URL, found: readonly unknown[], stated: number | undefined, session: Session): void {
@@ -197,6 +197,7 @@ export const modernGov: AgendaSystem = {
   async *meetings(location, session) {
     const { root, meetingId } = location;
     const url = serviceAt(root, 'GetCommittees');
+    session.context.client.expectRefusals(root);
     // Some councils have closed the service, which then also answers with an error of the server.
     const reply = await session.xml(url, committees).catch((error: unknown) => {
       if (!(error instanceof DownloadError) || (error.code === 'unavailable' && error.status !== 500)) throw error;

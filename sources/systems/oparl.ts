@@ -35,6 +35,7 @@ const file = z.object({
 const files = many(z.union([file, webUrl]));
 
 const meeting = z.object({
+  id: optionalText,
   name: optionalText,
   start: localDay.nullish(),
   type: z.string().endsWith('Meeting'),
@@ -86,7 +87,10 @@ async function bodiesAt(root: URL, session: Session): Promise<z.output<typeof bo
   return (await Array.fromAsync(listAt(url, z.union([body, deleted]), session))).filter((each) => 'name' in each);
 }
 
-async function filesOf(own: z.output<typeof meeting>, session: Session): Promise<SystemFile[]> {
+async function filesOf(
+  own: z.output<typeof meeting>,
+  session: Session,
+): Promise<Pick<SystemMeeting, 'files' | 'isPartial'>> {
   type Field = readonly [z.output<typeof files>, Pick<SystemFile, 'kind' | 'isOfItem' | 'isHidden'>];
   const fields: Field[] = [
     [[...own.resultsProtocol, ...own.verbatimProtocol], { kind: 'minutes' }],
@@ -101,10 +105,12 @@ async function filesOf(own: z.output<typeof meeting>, session: Session): Promise
     }),
   ];
   const found: (SystemFile & { id: string; master: string })[] = [];
+  let isPartial = false;
   for (const [listed, facts] of fields)
     for (const each of listed) {
       const got =
         each instanceof URL ? await session.json(each, file).catch((error) => session.gap(each, error)) : each;
+      isPartial ||= !got && !facts.isOfItem;
       const url = got?.downloadUrl ?? got?.accessUrl;
       if (!got || !url) continue;
       const name = got.name || got.fileName;
@@ -112,7 +118,8 @@ async function filesOf(own: z.output<typeof meeting>, session: Session): Promise
       const isHidden = facts.isHidden || got.deleted || isClosed;
       found.push({ ...facts, url, name, stamp: got.modified, isHidden, id: got.id, master: got.masterFile ?? '' });
     }
-  return found.filter(({ master }) => !found.some(({ id, isHidden }) => id === master && !isHidden));
+  const isCopy = (master: string): boolean => found.some(({ id, isHidden }) => id === master && !isHidden);
+  return { files: found.filter(({ master }) => !isCopy(master)), isPartial };
 }
 
 async function* meetingsOf(council: z.output<typeof body>, session: Session): AsyncIterable<SystemMeeting> {
@@ -140,16 +147,17 @@ async function* meetingsOf(council: z.output<typeof body>, session: Session): As
     if (news?.every((each) => !each.deleted)) [meetings, session.skipped.meetings] = [news, never];
   }
   for await (const own of meetings) {
-    const found = await filesOf(own, session);
-    if (found.length === 0) continue;
-    if (!own.start) {
-      if (!own.deleted) session.doubt(council.meeting, 'A meeting has no day.');
+    const { files: found, isPartial } = await filesOf(own, session);
+    if (!own.start && !own.deleted) {
+      if (found.length > 0) session.doubt(council.meeting, 'A meeting has no day.');
       continue;
     }
-    const [url] = own.organization;
+    const [url] = found.length > 0 ? own.organization : [];
     const committee = url ? await names.getOrInsertComputed(url.href, () => session.part(url, readCommittee)) : {};
     yield {
-      day: own.start,
+      id: own.id,
+      day: own.start ?? '',
+      isPartial: isPartial || !committee,
       title: own.name,
       body: committee?.name,
       organization: council.name,

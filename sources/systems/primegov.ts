@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import { bodyInTitle } from './body-names.ts';
 import { optionalText } from './session.ts';
-import type { AgendaSystem, SystemFile } from './system.ts';
+import type { AgendaSystem, SystemMeeting } from './system.ts';
 
 /** No reply names the years, and an archive may lack some. Earlier ones are asked for as long as they have meetings. */
 const firstYear = 2000;
@@ -30,6 +30,7 @@ const document = z.object({
 });
 
 const meeting = z.object({
+  id: z.int().nullish(),
   date: day,
   title: optionalText,
   committeeId: z.int().nullish(),
@@ -52,7 +53,7 @@ const rankOf = ({ templateName, compileOutputType, templateId }: Document): stri
   `${Number(compileOutputType !== pdf)}${Number(/\bhtml?\b/i.test(templateName))}${templateId}`;
 
 /** One edition and format of each document, and those that are not published. */
-function filesOf(root: URL, documents: readonly Document[]): SystemFile[] {
+function filesOf(root: URL, documents: readonly Document[]): Pick<SystemMeeting, 'files' | 'spare'> {
   const urlOf = ({ templateId, compileOutputType }: Document): string =>
     `Public/CompiledDocument?meetingTemplateId=${templateId}&compileOutputType=${compileOutputType}`;
   const open = documents
@@ -60,7 +61,7 @@ function filesOf(root: URL, documents: readonly Document[]): SystemFile[] {
     .sort((one, other) => rankOf(one).localeCompare(rankOf(other), 'en'));
   const taken = [...Map.groupBy(open, workOf).values()].flatMap((editions) => editions.slice(0, 1));
   const hidden = documents.filter((each) => !open.some((other) => urlOf(other) === urlOf(each)));
-  return [...taken, ...hidden].map((each) => ({
+  const files = [...taken, ...hidden].map((each) => ({
     url: new URL(urlOf(each), root),
     name: nameOf(each),
     kind: undefined,
@@ -69,6 +70,7 @@ function filesOf(root: URL, documents: readonly Document[]): SystemFile[] {
     isHidden: hidden.includes(each),
     mayBePage: each.compileOutputType !== pdf,
   }));
+  return { files, spare: open.map((each) => new URL(urlOf(each), root)) };
 }
 
 export const primeGov: AgendaSystem = {
@@ -95,9 +97,9 @@ export const primeGov: AgendaSystem = {
     const thisYear = new Date().getFullYear();
     for (let year = thisYear + 1; year >= last; year--) {
       const found = await read(year > thisYear ? 'ListUpcomingMeetings' : `ListArchivedMeetings?year=${year}`);
-      for (const { date, title, committeeId, documentList } of found)
+      for (const { id, date, title, committeeId, documentList } of found)
         if (!bodyId || bodyId === String(committeeId))
-          yield { day: date, title, body: bodyInTitle(title), files: filesOf(root, documentList) };
+          yield { id, day: date, title, body: bodyInTitle(title), ...filesOf(root, documentList) };
       if (year <= firstYear && !found.some(({ date }) => date.startsWith(String(year)))) return;
     }
   },

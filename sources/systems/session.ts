@@ -31,6 +31,9 @@ export const optionalText = z
 /** For a reply that lacks an empty list, or gives a single entry without one. */
 export const listOf = <Value>(item: z.ZodType<Value>): z.ZodType<Value[]> =>
   z.preprocess((value) => (value ? [value].flat() : []), z.array(item));
+/** The elements of one name in an XML list, which is an empty text if it has none. */
+export const inside = <Value>(name: string, entry: z.ZodType<Value>): z.ZodType<Value[]> =>
+  z.preprocess((list) => Object(list)[name], listOf(entry));
 export const webUrl = z.url({ protocol: /^https?$/ }).transform((address) => new URL(address));
 
 interface Facts {

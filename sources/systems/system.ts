@@ -31,8 +31,10 @@ export interface SystemFile extends Pick<WebEntry, 'url' | 'content' | 'stamp' |
   readonly isHidden?: boolean | undefined;
 }
 
-export interface SystemMeeting {
-  /** YYYY-MM-DD, in the council's own time. */
+export interface SystemMeeting extends Pick<WebEntry, 'published' | 'isUnread' | 'heading'> {
+  /** Minutes that were listed under this id, and no longer are, have been retracted. */
+  readonly id?: string | number | null | undefined;
+  /** YYYY-MM-DD, in the council's own time. Empty if the list does not say. */
   readonly day: string;
   readonly title: string;
   readonly body?: string | undefined;
@@ -41,6 +43,12 @@ export interface SystemMeeting {
   readonly isHidden?: boolean | undefined;
   /** In one format each. */
   readonly files: readonly SystemFile[];
+  /** Other addresses at which it may still have minutes. */
+  readonly spare?: readonly URL[];
+  /** Some of its files could not be listed. */
+  readonly isPartial?: boolean;
+  /** Of a meeting whose one file tells what the list does not. `text` is that file's first page. */
+  readonly headedBy?: (text: string) => SystemMeeting;
 }
 
 export interface AgendaSystem {

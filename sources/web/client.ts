@@ -34,6 +34,8 @@ interface Site {
   failures: number;
   /** Replies that came too slowly. */
   stalls: number;
+  /** Refusals that have lasted since one last passed. */
+  refusals: number;
   /** Once set, the site is left alone for the rest of the import. */
   outage?: DownloadError;
 }
@@ -43,6 +45,7 @@ const limits = {
   redirects: 10,
   retries: 4,
   failures: 3,
+  refusals: 10,
   waitSeconds: 120,
   silenceSeconds: 60,
   requestSeconds: 3_600,
@@ -61,6 +64,8 @@ export class WebClient {
   readonly #ranges = new Set<Awaited<ReturnType<typeof rangeOf>>>();
   /** The hosts whose robots.txt forbids nothing, by their owner's permission, and the addresses that gave them. */
   readonly #permitted = { hosts: new Set<string>(), addresses: new Set<string>() };
+  /** The hosts whose 403 may pass. */
+  readonly #refusing = new Set<string>();
   #turn: Turn | undefined;
 
   constructor(options: ClientOptions) {
@@ -77,6 +82,11 @@ export class WebClient {
   permit(url: URL): void {
     this.#permitted.hosts.add(url.host);
     this.#permitted.addresses.add(url.href);
+  }
+
+  /** For a system that now and then answers 403 to a request that it allows. */
+  expectRefusals({ host }: URL): void {
+    this.#refusing.add(host);
   }
 
   isPermitted({ host }: URL): boolean {
@@ -155,7 +165,7 @@ export class WebClient {
     const guard = !isOwnFile && !this.#ranges.has('private') && { connect: guardedConnector(network) };
     const { dispatcher, hasProxy } = await proxyDispatcher(url, { ...guard });
     if (guard && hasProxy) await checkBeforeProxy(url, network, this.#ranges.has('unknown'));
-    const site = { dispatcher, failures: 0, stalls: 0 };
+    const site = { dispatcher, failures: 0, stalls: 0, refusals: 0 };
     this.#sites.set(url.origin, site);
     return site;
   }
@@ -191,6 +201,13 @@ export class WebClient {
       const delay = Math.min(site.robots?.delaySeconds ?? 0, limits.waitSeconds);
       host.next = Date.now() + 1_000 * delay;
       const isError = response instanceof DownloadError;
+      const isRefused = !isError && response.status === 403 && this.#refusing.has(url.host);
+      if (isRefused && attempt < limits.retries && site.refusals < limits.refusals) {
+        host.next = Math.max(host.next, Date.now() + 250 * 2 ** attempt);
+        await discard(response);
+        continue;
+      }
+      if (attempt > 0) site.refusals = isRefused ? site.refusals + 1 : 0;
       if (!isError && ![429, 502, 503, 504].includes(response.status)) {
         site.failures = 0;
         return response;

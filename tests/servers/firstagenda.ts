@@ -1,4 +1,5 @@
 // A stand-in for FirstAgenda on loopback, with invented meetings in the shape of its replies.
+import { makePdf } from '../apps/command.ts';
 import { startMock } from './mock.ts';
 
 interface StandInItem {
@@ -7,6 +8,7 @@ interface StandInItem {
   decision?: string;
   caseNumber?: string;
   attachments?: string[];
+  isOnlyPdf?: boolean;
 }
 
 interface StandInMeeting {
@@ -15,6 +17,8 @@ interface StandInMeeting {
   day: string;
   isHeld: boolean;
   items: StandInItem[];
+  /** Default: its day. */
+  lastmod?: string;
 }
 
 const daysFromNow = (days: number) => new Date(Date.now() + days * 24 * 3_600_000).toISOString().slice(0, 10);
@@ -73,6 +77,8 @@ export const danishMeetings = (): Record<'council' | 'culture' | 'coming' | 'lat
   },
 });
 
+const people = ['Birte Kragelund', 'Osvald Thing', 'Yrsa Dalhoff', 'Valdemar Ravnkilde'];
+
 const headerOf = ({ day, isHeld }: StandInMeeting) => ({
   Id: '00000000-0000-0000-0000-000000000000',
   Dato: `${day}T17:00:00+01:00`,
@@ -87,13 +93,13 @@ const replyOf = (meeting: StandInMeeting) => ({
   Udvalg: { Id: meeting.body, Navn: meeting.body },
   Moede: {
     ...headerOf(meeting),
-    Moededeltagere: ['Birte Kragelund', 'Osvald Thing', 'Yrsa Dalhoff', 'Valdemar Ravnkilde'].map((Name, at) => ({
+    Moededeltagere: people.map((Name, at) => ({
       Name,
       Absent: false,
       ParticipationCancelled: at === 3,
     })),
   },
-  Dagsordenpunkter: meeting.items.map(({ title, text, decision, caseNumber, attachments = [] }, at) => ({
+  Dagsordenpunkter: meeting.items.map(({ title, text, decision, caseNumber, attachments = [], isOnlyPdf }, at) => ({
     Punktnummer: String(at + 1),
     Navn: title,
     SagsNummer: caseNumber ?? `2${meeting.id.at(-1)}-00${meeting.id.charCodeAt(0)}${at}1`,
@@ -103,18 +109,55 @@ const replyOf = (meeting: StandInMeeting) => ({
         Navn: '',
         Tekst: null,
         Link: title.startsWith('Lukket') ? '' : 'https://example.org/Vis/Pdf/bilag/1',
-        Html: `<div>${meeting.isHeld ? `<div><h3>Beslutning</h3><span>${decision}</span></div>` : ''}<h3>Fremstilling</h3><p>${text}</p></div>`,
+        Html: isOnlyPdf
+          ? null
+          : `<div>${meeting.isHeld ? `<div><h3>Beslutning</h3><span>${decision}</span></div>` : ''}<h3>Fremstilling</h3><p>${text}</p></div>`,
       },
     ],
     Bilag: attachments.map((Navn, n) => ({ Id: `${meeting.id}-${at}-${n}`, Navn, HarPdfVersion: 'true' })),
   })),
 });
 
-/** `meetings` may be changed later. `pdfAt` gives an attachment, which the portal shows in a frame. */
+function printed({ body, day, isHeld, items }: StandInMeeting) {
+  const date = day.split('-').reverse().join('-');
+  const lines = [
+    `${isHeld ? 'REFERAT' : 'DAGSORDEN'} ${body} d. ${date}`,
+    `Mødedato: ${date} kl. 17:00`,
+    'Mødested: Rådhuset',
+    `Mødedeltagere: ${people.slice(0, 3).join(', ')}`,
+    ...items.flatMap(({ title, text, decision = '' }, at) => [
+      `Punkt ${at + 1}: ${title}`,
+      ...(title.startsWith('Lukket')
+        ? []
+        : [...(isHeld ? ['Beslutning', decision] : []), 'Fremstilling', text.replace(/ <.*/, '')]),
+    ]),
+  ];
+  return makePdf([{ lines }]);
+}
+
+function sitemapOf({ pathname, origin }: URL, meetings: StandInMeeting[]) {
+  const list = (name: string, entries: string[]) =>
+    `<?xml version="1.0"?><${name} xmlns="http://www.sitemaps.org/schemas/sitemap/0.9">${entries.join('')}</${name}>`;
+  const pathOf = ({ body }: StandInMeeting) => `/Sitemap/ForCommittee/${body.slice(0, 3)}`;
+  const bodies = [...new Set(meetings.map(pathOf))].map((path) => `<sitemap><loc>${origin}${path}</loc></sitemap>`);
+  const own = meetings
+    .filter((each) => pathOf(each) === pathname)
+    .map(({ id, day, lastmod = day }) => `<url><loc>${origin}/vis?id=${id}</loc><lastmod>${lastmod}</lastmod></url>`);
+  return pathname === '/sitemap.xml' ? list('sitemapindex', bodies) : list('urlset', own);
+}
+
+/**
+ * `meetings` may be changed later. `pdfAt` gives an attachment, which the portal shows in a frame. `replies` replaces
+ * those of some paths with a text or a status.
+ */
 export async function startFirstAgenda(meetings: StandInMeeting[], pdfAt = (id: string) => id) {
-  const { url, requests } = await startMock(({ url: { pathname, searchParams }, headers }) => {
+  const replies: Record<string, string | number> = { '/robots.txt': 404 };
+  const { url, requests } = await startMock(async ({ url, headers }) => {
+    const { pathname, searchParams } = url;
     const html = { 'content-type': 'text/html; charset=utf-8' };
-    if (pathname === '/robots.txt') return { status: 404 };
+    const reply = replies[pathname];
+    if (reply) return typeof reply === 'number' ? { status: reply } : { headers: html, body: reply };
+    if (/^\/sitemap/i.test(pathname)) return { body: sitemapOf(url, meetings) };
     if (pathname === '/Home/AnonymousAuthentication')
       return {
         status: 302,
@@ -136,15 +179,18 @@ export async function startFirstAgenda(meetings: StandInMeeting[], pdfAt = (id: 
       ([Navn, own]) => ({ Id: Navn, Navn, Moeder: own.map((each) => ({ ...headerOf(each), Id: each.id })) }),
     );
     if (pathname === '/api/agenda/udvalgsliste') return { body: { Udvalg: { 'Politiske udvalg': bodies } } };
-    const meeting = pathname.startsWith('/api/agenda/dagsorden/') && meetings.find((each) => each.id === id);
-    return meeting ? { body: replyOf(meeting) } : { status: 404 };
+    const meeting = meetings.find((each) => each.id === id);
+    if (meeting && pathname.startsWith('/pdf/GetDagsorden/')) return { body: await printed(meeting) };
+    return meeting && pathname.startsWith('/api/agenda/dagsorden/') ? { body: replyOf(meeting) } : { status: 404 };
   });
   /** The ids of the meetings that were asked for since the last call. */
   const asked = () =>
     [
-      ...new Set(requests.splice(0).flatMap(({ url }) => /api.agenda.dagsorden\/(\w+)/.exec(url.pathname)?.[1] ?? [])),
+      ...new Set(
+        requests.splice(0).flatMap(({ url }) => /(?:api.agenda.|Get)dagsorden\/(\w+)/i.exec(url.pathname)?.[1] ?? []),
+      ),
     ].sort();
-  return { url: `${url}/`, asked };
+  return { url: `${url}/`, asked, replies, requests };
 }
 
 /** A PDF in ASCII, with one line of text for each given one. */

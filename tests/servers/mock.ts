@@ -15,7 +15,7 @@ export interface MockRequest {
 export interface MockResponse {
   readonly status?: number;
   readonly headers?: http.OutgoingHttpHeaders;
-  /** An object is sent as JSON. */
+  /** An object is sent as JSON, unless it is bytes. */
   readonly body?: string | object;
 }
 
@@ -29,8 +29,9 @@ export async function startMock(respond: (request: MockRequest) => MockResponse 
     const request = { method, headers, url: new URL(url + incoming.url), body: await text(incoming).catch(() => '') };
     requests.push(request);
     const { status = 200, body = '', ...response } = await respond(request);
-    if (typeof body !== 'string') outgoing.setHeader('content-type', 'application/json');
-    outgoing.writeHead(status, response.headers).end(typeof body === 'string' ? body : JSON.stringify(body));
+    const isPlain = typeof body === 'string' || body instanceof Uint8Array;
+    if (!isPlain) outgoing.setHeader('content-type', 'application/json');
+    outgoing.writeHead(status, response.headers).end(isPlain ? body : JSON.stringify(body));
   });
   await once(server.listen(port, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());

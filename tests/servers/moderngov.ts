@@ -10,6 +10,8 @@ export interface StandInMeeting {
   isPrinted?: boolean;
   isPublished?: boolean;
   isShown?: boolean;
+  /** It has an open item after the restricted one, and one whose minute is not published. */
+  isLong?: boolean;
 }
 
 const xml = (fields: Record<string, unknown>) =>
@@ -23,7 +25,7 @@ const written = (day: string, dateStyle: 'full' | 'medium') =>
   new Date(day).toLocaleDateString('en-GB', { dateStyle, timeZone: 'UTC' });
 
 function detailsOf(meeting: StandInMeeting, origin: string) {
-  const { id, isPublished = true, isShown = true } = meeting;
+  const { id, isPublished = true, isShown = true, isLong } = meeting;
   const item = (number: string, title: string, text: string, isRestricted = false) =>
     xml({
       agendaitemtitle: title,
@@ -53,6 +55,12 @@ function detailsOf(meeting: StandInMeeting, origin: string) {
             item('CL.054', 'Minutes', 'RESOLVED that the minutes of the last meeting be approved.'),
             item('CL.055', 'Pond &amp; Weir', `The pond is silted.&#xB;&lt;p&gt;RESOLVED that pond ${id} be dredged.`),
             item('CL.056', 'SECRET sale', 'RESOLVED that SECRET be sold.', true),
+            ...(isLong
+              ? [
+                  item('CL.057', 'Depot', 'RESOLVED that SECRET be let.') + xml({ isminutepublished: 'False' }),
+                  item('CL.058', 'Bandstand', 'RESOLVED that the bandstand be painted.'),
+                ]
+              : []),
           ],
         }),
         attendees: Object.entries(people)
@@ -75,8 +83,11 @@ function pageOf({ id, body, day, status, isPrinted, isPublished = true }: StandI
     ${isPrinted && isPublished ? link(`g${id}/Printed minutes.pdf?T=1`, 'Printed minutes') : ''}`;
 }
 
-/** `meetings` may be changed later. `replies` replaces those of some paths with a text or a status. */
-export async function startModernGov(meetings: StandInMeeting[], replies: Record<string, string | number> = {}) {
+/** `meetings` may be changed later. `replies` replaces those of some paths with a text, a status, or the next few. */
+export async function startModernGov(
+  meetings: StandInMeeting[],
+  replies: Record<string, string | number | number[]> = {},
+) {
   function replyTo({ pathname, searchParams, origin }: URL) {
     const names = [...new Set(meetings.map(({ body }) => body))];
     const number = (...keys: string[]) => Number(keys.map((key) => searchParams.get(key)).find(Boolean));
@@ -122,7 +133,8 @@ export async function startModernGov(meetings: StandInMeeting[], replies: Record
     return pages[pathname.split('/').at(-1) ?? '']?.();
   }
   return startMock(({ url }) => {
-    const reply = replies[url.pathname + url.search] ?? replies[url.pathname] ?? replyTo(url) ?? 404;
+    const given = replies[url.pathname + url.search] ?? replies[url.pathname];
+    const reply = (Array.isArray(given) ? given.shift() : given) ?? replyTo(url) ?? 404;
     return typeof reply === 'number' ? { status: reply } : { body: reply };
   });
 }

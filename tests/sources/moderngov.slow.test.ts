@@ -86,6 +86,47 @@ it('makes a document of the text if robots.txt forbids the printed minutes', asy
   expect([entries.map(({ content }) => !!content), codes]).toEqual([[true, true, true], []]);
 });
 
+it('asks again after a 403, and has a gap instead of other text if that lasts', async () => {
+  const pageOf = (id: number) => `/ieListDocuments.aspx?CId=1&MId=${id}`;
+  const replies = { [`${service}/GetCommittees`]: [403], [pageOf(1)]: [403, 403], [pageOf(3)]: 403 };
+  const { url } = await startModernGov(meetings(), replies);
+  const { rows, entries, gaps } = await list(url + service);
+  expect([rows, entries[0]?.url.search]).toEqual([[may, february], '?T=1']);
+  expect(gaps).toMatchObject([{ address: url + pageOf(3), code: 'sign_in', isGap: true }]);
+});
+
+it('has a gap where the page of a meeting is a challenge for browsers', async () => {
+  const { url } = await startModernGov(meetings().slice(0, 1), { '/ieListDocuments.aspx': '<title>Just a moment' });
+  expect(await list(url + service)).toMatchObject({ rows: [], codes: ['unexpected_reply'] });
+});
+
+it.each(['--already-public', '--by-wording'])('shows with %s that items are missing from its text', async (answer) => {
+  const { url } = await startModernGov([{ id: 4, body: 'Cabinet', day: '2024-02-05', isLong: true }]);
+  const { must, column, at } = clerkIn();
+  await must('import', url + service, answer);
+  expect(await column("select number || ' ' || title from items where number > 'CL.055' order by 1")).toEqual([
+    'CL.056 Restricted item',
+    'CL.057 Depot',
+    'CL.058 Bandstand',
+  ]);
+  await must('export', '--to', 'json', '--out', 'dataset');
+  const text = everyText(at('dataset', 'meetings'));
+  expect(text).toMatch(/"withheldItems":1|Restricted item/);
+  expect([text.includes('be painted'), everyText(at('minutes-store')).includes('SECRET')]).toEqual([true, false]);
+});
+
+it('withdraws printed minutes that the page no longer links, although their address answers', async () => {
+  const replies = { [`${service}/GetCommittees`]: 404 };
+  const [first, , second] = meetings() as [StandInMeeting, StandInMeeting, StandInMeeting];
+  const { url } = await startModernGov([first, second], replies);
+  const { run } = clerkIn();
+  const gone = async () =>
+    JSON.parse((await run('import', `${url}/ieListMeetings.aspx?CId=1`, '--already-public', '--json')).stdout).gone;
+  expect(await gone()).toBeUndefined();
+  first.isPrinted = false;
+  expect(await gone()).toMatchObject([{ path: 'Cabinet/2024-05-02 Minutes.pdf', state: 'taken-down' }]);
+});
+
 it('names the ban on a page that alone could give the minutes', async () => {
   const items =
     '<agendaitem><isrestricted>True</isrestricted></agendaitem><agendaitem><isrestricted>False</isrestricted></agendaitem>';
@@ -152,6 +193,7 @@ it('imports printed minutes and the text of open items, and follows what becomes
   expect(await column(`select i.number || ' ' || i.title from items i ${ofMade}`)).toEqual([
     'CL.054 Minutes',
     'CL.055 Pond & Weir',
+    'CL.056 Restricted item',
   ]);
   expect(await column(`select a.name || ' ' || a.status from attendance a ${ofMade}`)).toEqual([
     'Ada Finch present',

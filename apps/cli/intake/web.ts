@@ -69,7 +69,17 @@ export function webHooks(settings: Settings) {
   };
 }
 
-export const leftOutLines = ({ leftOut: { filtered, hidden }, otherLists, documents }: FoundDocuments): string[] => [
+export const leftOutLines = ({
+  leftOut: { filtered, hidden },
+  otherLists,
+  documents,
+  unread,
+}: FoundDocuments): string[] => [
+  ...(unread
+    ? [
+        `For ${counted(unread, 'document')}, only the download tells the body, the day and whether it is minutes or an agenda. The filters apply then.`,
+      ]
+    : []),
   ...(filtered > 0 ? [`Left out by kind, date or name: ${counted(filtered, 'document')}.`] : []),
   ...(hidden > 0 ? [`Left out because the agenda system hides or closes them: ${counted(hidden, 'document')}.`] : []),
   ...(otherLists.length > 0 && documents.length > 0

@@ -117,6 +117,7 @@ function Found({ found, kinds, isLooking, onKinds, onClose }: FoundProps): React
           {isAgendaSystem ? t.papers : t.agendas}
         </label>
       )}
+      {!!found.unread && <p className="muted">{t.unread(found.unread)}</p>}
       {!!leftOut?.hidden && <p className="muted">{t.hidden(leftOut.hidden)}</p>}
       {otherLists.length > 0 && <p className="muted">{t.otherLists(otherLists.slice(0, maxNames).join(', '))}</p>}
       <Problems problems={problems} />

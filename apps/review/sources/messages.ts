@@ -25,6 +25,8 @@ export const messages = defineMessages({
     allYears: 'All years',
     papers: 'Also take agendas and attachments',
     agendas: 'Also take agendas',
+    unread: (count: number) =>
+      `For ${counted(count, 'document', 'documents')}, only the download tells the body, the day and whether it is minutes or an agenda.`,
     hidden: (count: number) =>
       `Left out because the agenda system hides or closes them: ${counted(count, 'document', 'documents')}.`,
     otherLists: (addresses: string) => `These pages seem to list other bodies, and can be added too: ${addresses}`,
@@ -97,6 +99,8 @@ export const messages = defineMessages({
     allYears: 'Alle år',
     papers: 'Hent også dagsordener og bilag',
     agendas: 'Hent også dagsordener',
+    unread: (count) =>
+      `For ${counted(count, 'dokument', 'dokumenter')} kendes udvalg, dato og type (referat eller dagsorden) først efter hentningen.`,
     hidden: (count) =>
       `Udeladt, fordi dagsordenssystemet skjuler eller lukker dem: ${counted(count, 'dokument', 'dokumenter')}.`,
     otherLists: (addresses) => `Disse sider ser ud til at høre til andre udvalg og kan også tilføjes: ${addresses}`,

@@ -67,7 +67,7 @@ export const previewSource = defineTask({
       return previewOf(finds.flatMap((find) => ('source' in find ? find.source.relative : [])));
     }
     const options = parseInput(findDocuments.input, { ...chosen, addresses: [place] });
-    const { documents, bodies, leftOut, isAgendaSystem, otherLists, failedDownloads } = await findDocuments.run(
+    const { documents, bodies, leftOut, isAgendaSystem, unread, otherLists, failedDownloads } = await findDocuments.run(
       context,
       options,
       call,
@@ -79,6 +79,7 @@ export const previewSource = defineTask({
       bodies,
       leftOut,
       isAgendaSystem,
+      unread,
       otherLists: otherLists.slice(0, maxNames),
     };
   },

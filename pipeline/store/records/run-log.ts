@@ -51,8 +51,18 @@ const downloaded = z.strictObject({
   start: z.string(),
   /** The last three are digests: of the address after redirects, of the file, and of a page's text. */
   validators: z.partialRecord(z.enum(['etag', 'modified', 'length', 'final', 'bytes', 'words']), z.string().optional()),
-  /** As an agenda system has listed it. */
-  listed: z.strictObject({ day: z.string(), kind: z.string(), stamp: z.string() }).partial().optional(),
+  /** As an agenda system has listed it. `heading` is the file's first line, and `isSkipped` says that this ruled it out. */
+  listed: z
+    .strictObject({
+      day: z.string(),
+      kind: z.string(),
+      stamp: z.string(),
+      meeting: z.string(),
+      heading: z.string(),
+      isSkipped: z.literal(true),
+    })
+    .partial()
+    .optional(),
   files: z.array(z.strictObject({ id, path: z.string(), name: z.string(), relative: z.string(), size: z.int() })),
 });
 
