@@ -24,6 +24,7 @@ import { tables, views } from './tables/tables.ts';
 import { catalogueVersion } from './version.ts';
 import { pairDefinitions } from './versions/pairs.ts';
 import { versionDefinitions } from './versions/tables.ts';
+import { textKeysDefinition } from './versions/text-keys.ts';
 
 /** Internal metadata tables. */
 const metadataTables = [
@@ -47,6 +48,7 @@ export function defineTables(db: DatabaseSync, isPublic = false): void {
     ...kindDefinitions,
     ...businessDefinitions,
     ...titleDefinitions,
+    textKeysDefinition,
     presidingDefinition,
     claimsDefinition,
     approvalsDefinition,

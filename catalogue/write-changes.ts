@@ -36,6 +36,7 @@ import { recordTables } from './tables/tables.ts';
 import { writePrinted } from './versions/printed.ts';
 import { placementsOf } from './versions/replacing.ts';
 import { writeArrivals, writeStoredVersions } from './versions/tables.ts';
+import { writeTextKeys } from './versions/text-keys.ts';
 
 interface WriteOptions {
   readonly public?: Checked | undefined;
@@ -80,6 +81,7 @@ export async function writeChanges(
     // Their doubts were deleted with their rows.
     settleKinds(db, [...kinds.keys()], checked);
   }
+  if (!checked) writeTextKeys(db, [...ids, ...kinds.keys()]);
   relink(db, changes.edits, stale, {
     kept: [...kinds.keys()].every((id) => outgoing.includes(id)) ? kept : withoutPlaces(kept),
     checked,

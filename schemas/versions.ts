@@ -21,12 +21,17 @@ export type MeetingVersions = z.infer<typeof meetingVersions>;
 
 const document = z.string().describe('an id, or a unique start of it');
 
+const confirmed = z
+  .boolean()
+  .optional()
+  .describe('join meetings although their business differs, instead of `conflict`');
+
 export const versionRequest = z.discriminatedUnion('action', [
   z
-    .strictObject({ action: z.literal('order'), ids: z.array(document).min(1).max(100) })
+    .strictObject({ action: z.literal('order'), ids: z.array(document).min(1).max(100), confirmed })
     .describe('puts them at the end of one list, in this order'),
   z
-    .strictObject({ action: z.literal('join'), ids: z.array(document).length(2) })
+    .strictObject({ action: z.literal('join'), ids: z.array(document).length(2), confirmed })
     .describe('makes their two meetings one, and so also undoes `take-out`'),
   z.strictObject({ action: z.literal('take-out'), id: document }).describe('makes it a meeting of its own'),
   z

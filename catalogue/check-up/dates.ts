@@ -2,6 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { daysBetween } from '#extractors/text/dates.ts';
 import { isOtherYear } from '../links/dates/evidence.ts';
+import { arrivalOf } from '../versions/tables.ts';
 import { numberGaps, stepBetween } from './missing/numbers.ts';
 import { type Document, documentOf, heldMeetings, rowsOf } from './rows.ts';
 import type { Finding } from './schema.ts';
@@ -16,6 +17,7 @@ interface Meeting extends Document {
   readonly warning: string | null;
   readonly number: string | null;
   readonly sameDayAs: string | null;
+  readonly isBackdated: number;
   /** The dates of the body's meetings before and after it in the same file. */
   readonly before: string | null;
   readonly after: string | null;
@@ -32,12 +34,18 @@ const outlierDays = 3 * 365;
 /** Inferred dates that a person is asked to check at once. */
 const datesAtOnce = 10;
 
+/** The meetings that came to a reused address or path after one with a later date. Uploads have only a name. */
+const backdatedSql = `SELECT id FROM (SELECT m.id, m.date, lag(m.date) OVER (PARTITION BY a.place, m.body_id ORDER BY ${arrivalOf('d')}, a.time) AS before
+    FROM ${heldMeetings} JOIN link_arrivals a ON a.file = d.id AND a.kind IN ('import', 'queue') AND a.place <> a.name)
+  WHERE date < before`;
+
 export function dateDoubts(db: DatabaseSync): Finding[] {
   const meetings = rowsOf<Meeting>(
     db,
     `SELECT m.id, d.name, m.date, m.number, m.body_id AS bodyId, b.name AS body, m.date_inferred AS inferred,
       m.date_source IN ('metadata', 'correction') AND m.date = m.document_date AS given,
       m.document_date AS printed, m.date_warning AS warning, m.same_day_as AS sameDayAs,
+      m.id IN (${backdatedSql}) AS isBackdated,
       lag(m.date) OVER file AS before, lead(m.date) OVER file AS after
       FROM ${heldMeetings} LEFT JOIN bodies b ON b.id = m.body_id
       WINDOW file AS (PARTITION BY d.file_id, m.body_id ORDER BY d.first_page, d.last_page, m.date) ORDER BY m.date, m.id`,
@@ -73,6 +81,7 @@ function conflictDoubts(meeting: Dated, isOutlier: boolean): Finding[] {
   const isOutOfOrder = before !== null && after !== null && before <= after && (date < before || date > after);
   const reason =
     warning ??
+    (meeting.isBackdated ? 'it took the place of minutes with a later date' : null) ??
     (isOutOfOrder ? 'it is out of order in its file' : isOutlier ? 'it is years from the other meetings' : null);
   return reason === null ? [] : [{ ...dateDoubt('doubtful-date', meeting), reason }];
 }

@@ -36,8 +36,8 @@ export function payeeSettlement(db: DatabaseSync, id: string): Settlement | null
   return doubt ? { edits: [payeeEditFor(db, doubt.subjects)], dates: [] } : null;
 }
 
-/** Throws `bad_args` if the answer does not fit the doubt. */
-export function settlementOf(db: DatabaseSync, doubt: Doubt, answer: string | undefined): Settlement {
+/** Throws `bad_args` if the answer does not fit the doubt. A date is for the document whose id starts with `document`. */
+export function settlementOf(db: DatabaseSync, doubt: Doubt, answer: string | undefined, document = ''): Settlement {
   const { action, documents } = doubt;
   const refuse = (message: string): never => {
     throw new MinutebookError('bad_args', message);
@@ -74,9 +74,11 @@ export function settlementOf(db: DatabaseSync, doubt: Doubt, answer: string | un
       refuse(
         `Give the date as the answer, such as 2024-03-12${doubt.kind === 'same-day' ? ', or yes for a copy' : ''}.`,
       );
-    if (doubt.kind === 'same-day' && date === doubt.dates[0])
+    const chosen =
+      documents.find(({ id }) => id.startsWith(document)) ?? refuse('This doubt is not about that document.');
+    if (doubt.kind === 'same-day' && date === chosen.date)
       refuse('That is its date already. Dismiss this doubt if both meetings were held.');
-    return { edits: [], dates: documents.slice(0, 1).map(({ id }) => newDate(db, id, date)) };
+    return { edits: [], dates: [newDate(db, chosen.id, date)] };
   }
   if (answer !== undefined) refuse('This doubt takes no answer.');
   if (action === 'confirm')

@@ -56,7 +56,7 @@ export function doubtText(doubt: Doubt, dates: readonly string[]): string {
     'doubtful-date': `A meeting in ${file} is dated ${date}, but ${doubt.reason}.`,
     'same-day': otherDate
       ? `${file} of ${date} may be a corrected copy of ${otherFile} of ${otherDate}, but both count as meetings of ${body}. Is one a copy?`
-      : `${file} and ${otherFile} both count as meetings of ${body} on ${date}. Is the first misdated, or is one a copy?`,
+      : `${file} and ${otherFile} both count as meetings of ${body} on ${date}. Is either misdated, or is one a copy?`,
     'doubtful-minutes': `${file} is counted as minutes, but shows few signs of a meeting. Is it a paper, such as an agenda or a report?`,
     'doubtful-paper': `${file} is taken for a paper, so it gives no meeting or decision. Is it minutes?`,
     'enclosed-minutes': `The agenda ${file} encloses minutes${date ? ` of ${dates.join(' and ')}` : ''}, and the archive has no other copy. They give no facts until you mark where they begin.`,

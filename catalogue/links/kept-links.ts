@@ -54,7 +54,8 @@ const inputsSql = {
   kinds: `SELECT id, kind, evidence FROM documents LEFT JOIN link_kinds ON document = id WHERE id ${documents} ORDER BY id`,
   dates: `SELECT m.document_date, m.previous_meeting, m.next_meeting, d.path, d.name, l.*
     FROM meetings m JOIN documents d USING (id) LEFT JOIN link_dates l ON l.meeting = m.id WHERE m.id ${documents} ORDER BY m.id`,
-  candidates: `SELECT d.id, d.file_id, d.characters, m.date, m.date_source, k.evidence ->> 'isGiven' AS given, a.*
+  candidates: `SELECT d.id, d.file_id, d.name, d.characters, m.date, m.date_source, k.evidence ->> 'isGiven' AS given, a.*,
+      (SELECT group_concat(key ORDER BY key) FROM link_text_keys WHERE document = d.id) AS text_keys
     FROM meetings m JOIN documents d USING (id) LEFT JOIN link_kinds k ON k.document = d.id
     LEFT JOIN link_arrivals a ON a.file = d.file_id WHERE m.id ${documents} ORDER BY m.id, a.kind, a.place`,
 };

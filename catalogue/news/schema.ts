@@ -48,7 +48,7 @@ export const newsQuery = z.strictObject({
       error: 'Give a day such as 2026-05-31, or a moment such as 2026-05-31T14:00:00Z',
     })
     .optional()
-    .describe('a day or a moment; by default the start of the latest import or update that brought a new file'),
+    .describe('a day or a moment; by default the start of the latest import or update that brought or lost a file'),
   organization: organizationFilter,
   limit: pageSize(20).describe('entries in each list'),
 });

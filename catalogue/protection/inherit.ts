@@ -31,6 +31,7 @@ import { changeVersions, idsIn } from '../versions/repository.ts';
 import { arrivalOf, storedVersionsIn } from '../versions/tables.ts';
 import { carriedCorrections } from '../versions/taking-over/corrections.ts';
 import { restrictionHolds, takeOverMetadata, takeOverWithdrawal } from '../versions/taking-over/files.ts';
+import { partingsIn, takeBack } from '../versions/taking-over/parting.ts';
 import { withGivenNames } from './given-names.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
 import { neededIn, neededInPublic, sourceIds } from './needed.ts';
@@ -54,6 +55,8 @@ export interface Inheritance {
   readonly hasLapsed?: boolean;
   /** What its file has taken over from that of an earlier version. */
   readonly ofFile?: 'metadata' | 'restriction' | 'withdrawal' | 'removal';
+  /** It has lost what it had taken over from another meeting. */
+  readonly isParted?: boolean;
 }
 
 const documentsSql = `SELECT id, file_id AS file, version, fingerprint, path, cleared, publication_answer AS answer,
@@ -71,7 +74,7 @@ export async function inheritProtection(
   const ofPayees = await payeeSpellings(store, read, masks);
   const documents: Record<string, CheckedDocument> = {};
   const names = new Map<string, string>();
-  const { work, versions, predecessors, lists, seen } = await read((db) => {
+  const { work, versions, predecessors, lists, seen, partings } = await read((db) => {
     const versions = earlierVersions(db);
     const successors = new Map(versions.map(({ id, successor }) => [id, successor]));
     const lists = currentLists(db, versions);
@@ -136,8 +139,22 @@ export async function inheritProtection(
         return { id, sources, key: keyOf(id, documents[id], states, sources) };
       },
     );
-    return { work, versions, predecessors, lists, seen: keyOf(storedVersionsIn(db).lists) };
+    const partings = partingsIn(db, successors).filter(hasInputs);
+    return { work, versions, predecessors, lists, partings, seen: keyOf(storedVersionsIn(db).lists) };
   });
+  const inheritances: Inheritance[] = [];
+  for (const parting of partings) {
+    const { id } = parting;
+    const before = (predecessors.get(id) ?? []).flatMap((each) => (each.isReplaced ? each.id : []));
+    const key = keyOf(parting, ...[id, ...before].map((each) => documents[each]));
+    if (!settled.has(key) && (await takeBack(store, parting, before).catch(ignoreReadOnly)) === true) {
+      await rebuildIfPossible(archive, id);
+      inheritances.push({ id, name: names.get(id) ?? id, added: [], isParted: true });
+    }
+    settled.add(key);
+  }
+  // Until all is taken back, the stored lists must show who has parted.
+  if (inheritances.length > 0) return { documents, inheritances };
   // A person may have changed a list since the catalogue took it in.
   await changeVersions(store, (stored) => (keyOf(stored.lists) === seen ? { ...stored, lists } : stored)).catch(
     ignoreReadOnly,
@@ -147,7 +164,6 @@ export async function inheritProtection(
     const files = from.flatMap((source) => documents[source]?.file ?? []);
     if (document) documents[id] = { ...document, hold, sources: [...(document.sources ?? []), ...files] };
   };
-  const inheritances: Inheritance[] = [];
   for (const id of await holdReturned(store, read, settled)) {
     await rebuildIfPossible(archive, id);
     inheritances.push({ id, name: names.get(id) ?? id, added: [], ofFile: 'removal' });

@@ -49,9 +49,15 @@ export function inheritedMasks(
         : placesOf(quote, source, target, mayBeCommon, relation);
       const open = places.filter((span) => !isMasked(target, span));
       const hold = { inherited: { ...inherited, key: `${key}-unplaced@${since}` }, quote, isUnplaced: true };
+      const isChecked = (): boolean =>
+        versions.some(
+          (other) =>
+            other.ownLog.some(({ inherited, undone }) => undone && inherited?.key === hold.inherited.key) &&
+            haveSamePassages(source, entry.number, other, target),
+        );
       return [
         // Another redacted copy lacks the words too.
-        ...(isComplete || isRedactionMask(entry) ? [] : [hold]),
+        ...(isComplete || isRedactionMask(entry) || isChecked() ? [] : [hold]),
         ...(open.length > 0 ? [{ inherited, quote, places: open, everywhere: !!everywhere }] : []),
       ];
     });
@@ -89,6 +95,21 @@ function placesOf(
       wordsOutside(target, places),
     ).length === 0;
   return { places, isComplete: places.length >= masked.filter(expects).length || hasNoNewWord() };
+}
+
+/** Both have the same words where the source has its mask, so a check of one holds for the other. */
+function haveSamePassages(source: Meeting, mask: number, one: Meeting, other: Meeting): boolean {
+  const spans = source.record.review?.masks?.filter(({ correction }) => correction === mask) ?? [];
+  const passageIn = (meeting: Meeting, span: Span): string => {
+    const context = contextOf(source, span);
+    const shares = meeting.words.map((word) => contextOf(meeting, word).intersection(context).size);
+    const { start = 0, end = 0 } = meeting.words[shares.indexOf(shares.reduce((a, b) => Math.max(a, b), 0))] ?? {};
+    const reach = contextLength + span.end - span.start;
+    return spansIn(meeting.words, { start: start - reach, end: end + reach })
+      .map(({ key }) => key)
+      .join();
+  };
+  return spans.length > 0 && spans.every((span) => passageIn(one, span) === passageIn(other, span));
 }
 
 const wordsOutside = ({ text }: Meeting, spans: readonly Span[]): TextWord[] =>

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { correctionLog, type LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
 import { covers, type Searchable, searchable } from '#extractors/privacy/masks/matches.ts';
 import type { Span } from '#extractors/text/span.ts';
-import { isReturnHold } from '#pipeline/stages/edits/added-corrections.ts';
+import { isReturnHold, isTakenBack } from '#pipeline/stages/edits/added-corrections.ts';
 import { inputsIn } from '#pipeline/stages/edits/plan.ts';
 import { readInputs } from '#pipeline/store/edits/repository.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
@@ -65,8 +65,11 @@ export async function readProtected(store: Store, id: string): Promise<Meeting |
   return meeting instanceof Error ? null : meeting;
 }
 
-export const logIn = (range: MeetingRange | null, inputs: readonly DocumentInput[]): LoggedCorrection[] =>
-  correctionLog(inputsIn(range, inputs));
+/** What was taken back is left out. Unlike what a person has undone, it may be taken over again. */
+export function logIn(range: MeetingRange | null, inputs: readonly DocumentInput[]): LoggedCorrection[] {
+  const log = correctionLog(inputsIn(range, inputs));
+  return log.filter((entry) => !(entry.undone && log.some((later) => !later.undone && isTakenBack(entry, later))));
+}
 
 /** True if a file has masks or closures of its own, or may have lost some. Every file gets an archive mask by itself. */
 export async function hidesText(store: Store, fileId: string): Promise<boolean> {

@@ -4,10 +4,13 @@ import { daysBetween } from '#extractors/text/dates.ts';
 import { rowsOf } from '../check-up/rows.ts';
 import { rules } from '../links/rules.ts';
 import { arrivalOf } from './tables.ts';
+import { pairsByText } from './text-keys.ts';
 
 export interface Arrived {
   readonly id: string;
   readonly file: string;
+  /** Of its file, without folders. */
+  readonly name: string;
   readonly body: string | null;
   readonly date: string | null;
   /** The date that it prints, and the name of its body. */
@@ -31,10 +34,10 @@ export interface Candidate {
   readonly earlier: Arrived;
   readonly later: Arrived;
   /**
-   * They have page images in common and one meeting each, came to one place, had one name in different deliveries, or
-   * are only dated a few days or a year apart. With `print`, a person's date or body hides that they print the same.
+   * They have page images in common and one meeting each, came to one place, had one name in different deliveries, are
+   * dated a few days apart, or share text. With `print`, a person's date or body hides that they print the same.
    */
-  readonly sign: 'pages' | 'place' | 'name' | 'days' | 'year' | 'print';
+  readonly sign: 'pages' | 'place' | 'name' | 'days' | 'text' | 'print';
 }
 
 /** An old copy that arrives again stays as old as its first run. */
@@ -67,7 +70,7 @@ export const readArrived = (
 ): Arrived[] =>
   rowsOf(
     db,
-    `SELECT id, d.file_id AS file, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run, m.scope,
+    `SELECT id, d.file_id AS file, d.name, m.body_id AS body, m.date, d.characters, ${arrivalOf('d')} AS run, m.scope,
       coalesce(p.date, m.date) AS printedDate, coalesce(p.body, m.body) AS printedBody, p.document NOT NULL AS isOverruled,
       coalesce((SELECT max(time) FROM link_arrivals WHERE file = d.file_id AND kind <> 'again'), '') AS time,
       EXISTS (SELECT 1 FROM link_arrivals a WHERE a.file = d.file_id AND a.place = a.name AND a.kind <> 'again') AS isUpload,
@@ -80,7 +83,7 @@ export const readArrived = (
   );
 
 /** Each pair once, with its strongest sign. Other documents change neither a pair nor its place in the order. */
-export function candidatesAmong(documents: readonly Arrived[], shared: Shared): Candidate[] {
+export function candidatesAmong(db: DatabaseSync, documents: readonly Arrived[], shared: Shared): Candidate[] {
   const byFile = Map.groupBy(documents, ({ file }) => file);
   const sharing = (key: keyof Shared, sign: Candidate['sign'] = key): Candidate[] =>
     shared[key]
@@ -95,7 +98,7 @@ export function candidatesAmong(documents: readonly Arrived[], shared: Shared): 
     ({ earlier, later, sign }) =>
       earlier.run !== later.run && (earlier.date !== later.date || (sign === 'name' && later.isUpload === 1)),
   );
-  const all = [...nearYears(documents), ...weak, ...printedAlike(documents), ...sharing('place'), ...rescans];
+  const all = [...sharingText(db, documents), ...weak, ...printedAlike(documents), ...sharing('place'), ...rescans];
   return [...new Map(all.map((each) => [[each.earlier.id, each.later.id].sort().join(), each])).values()];
 }
 
@@ -144,8 +147,7 @@ function nearDays(documents: readonly Arrived[]): Candidate[] {
     series.flatMap((one, at) => {
       const found: Candidate[] = [];
       for (let next = at + 1, other = series[next]; other && isNear(one, other); other = series[++next]) {
-        const lengths = [one.characters, other.characters];
-        if (one.run === other.run || Math.min(...lengths) < rules.sameText * Math.max(...lengths)) continue;
+        if (one.run === other.run || !haveOneLength(one, other)) continue;
         const [earlier, later] = one.run < other.run ? [one, other] : [other, one];
         found.push({ earlier, later, sign: 'days' });
       }
@@ -154,21 +156,19 @@ function nearDays(documents: readonly Arrived[]): Candidate[] {
   );
 }
 
-/** In January, clerks print the year that has just ended. So within one run, the later year is taken for the corrected one. */
-function nearYears(documents: readonly Arrived[]): Candidate[] {
-  const dated = documents.filter(({ body, date }) => body !== null && date !== null);
-  return groupsOf(dated, ({ body, date }) => `${body} ${date?.slice(4)}`).flatMap((own) =>
-    own.flatMap((one, at) =>
-      own.slice(at + 1).flatMap((other): Candidate | [] => {
-        const lengths = [one.characters, other.characters];
-        if (yearsApart(one, other) !== 1 || Math.min(...lengths) < rules.sameText * Math.max(...lengths)) return [];
-        return {
-          ...(one.run <= other.run ? { earlier: one, later: other } : { earlier: other, later: one }),
-          sign: 'year',
-        };
-      }),
-    ),
-  );
+const haveOneLength = ({ characters: one }: Arrived, { characters: other }: Arrived): boolean =>
+  Math.min(one, other) >= rules.sameText * Math.max(one, other);
+
+/** In January, clerks print the year that has just ended. So within one run, the later date is taken for the corrected one. */
+function sharingText(db: DatabaseSync, documents: readonly Arrived[]): Candidate[] {
+  const byId = new Map(documents.map((each) => [each.id, each]));
+  const bodies = documents.map(({ body }) => body);
+  return pairsByText(db, bodies).flatMap((ids): Candidate | [] => {
+    const [one, other] = ids.map((id) => byId.get(id));
+    if (!one?.date || !other?.date || one.date === other.date || !haveOneLength(one, other)) return [];
+    const [earlier, later] = `${one.run} ${one.date}` < `${other.run} ${other.date}` ? [one, other] : [other, one];
+    return { earlier, later, sign: 'text' };
+  });
 }
 
 /** 0 unless their dates differ only in the year. */

@@ -16,15 +16,22 @@ export function withOrder(stored: StoredVersions, ids: readonly string[]): Store
   return all.length > 1 ? { ...stored, lists: [...others, ordered(all)], apart } : stored;
 }
 
-/** Makes a document a meeting of its own. `exists` is false of a removed document. */
-export function withTakenOut(stored: StoredVersions, id: string, exists: (id: string) => boolean): StoredVersions {
-  const own = stored.lists.find((list) => idsIn(list).includes(id));
-  const rest = own ? idsIn(own).filter((other) => other !== id) : [];
+/** Makes documents of one list a meeting of their own. `exists` is false of a removed document. */
+export function withTakenOut(
+  stored: StoredVersions,
+  ids: readonly string[],
+  exists: (id: string) => boolean,
+): StoredVersions {
+  const own = stored.lists.find((list) => idsIn(list).some((id) => ids.includes(id)));
+  const rest = own ? idsIn(own).filter((other) => !ids.includes(other)) : [];
   const inOrder = rest.toSorted((one, other) => Number(exists(one)) - Number(exists(other)));
   return {
     ...stored,
-    lists: [...stored.lists.filter((list) => list !== own), ...(rest.length > 1 ? [ordered(inOrder)] : [])],
-    apart: [...stored.apart, ...rest.map((other): [string, string] => [id, other])],
+    lists: [
+      ...stored.lists.filter((list) => list !== own),
+      ...[inOrder, ids].filter(({ length }) => length > 1).map(ordered),
+    ],
+    apart: [...stored.apart, ...ids.flatMap((id) => rest.map((other): [string, string] => [id, other]))],
   };
 }
 

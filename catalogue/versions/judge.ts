@@ -15,6 +15,7 @@ import {
   type Version,
 } from './comparison.ts';
 import { matchExtract } from './extracts.ts';
+import { byLabels } from './order.ts';
 
 export interface Verdict {
   /** Why only one of the two counts. Without a reason both do, and protect each other. */
@@ -98,7 +99,6 @@ function byArrival(candidate: Candidate, earlier: Version, later: Version): Verd
   const [before, now] = [earlier.content(), later.content()];
   if (hasOtherItems(before, now) && hasOtherItems(now, before)) return null;
   if (hasOtherYearOnly(candidate, earlier, later)) return successor;
-  if (candidate.sign === 'year') return null;
   return haveOneDay(candidate) ? onSameDay(candidate, earlier, later) : onOtherDay(candidate, earlier, later);
 }
 
@@ -120,7 +120,7 @@ function hasOtherYearOnly({ sign, earlier: from, later: to }: Candidate, earlier
   if (earlier.isPaper || !isOneBody(withoutDates(earlier), withoutDates(later))) return false;
   const { ofLonger, business } = overlapOf(earlier, later);
   // Uploads come one by one, so their order is no sign of a correction.
-  const cameTogether = sign === 'year' && (from.run === to.run || to.isUpload === 1);
+  const cameTogether = sign === 'text' && (from.run === to.run || to.isUpload === 1);
   return (
     ofLonger >= rules.unchangedText &&
     business() >= (cameTogether ? rules.ampleBusiness : rules.someBusiness) &&
@@ -161,16 +161,15 @@ function onSameDay({ later: { isUpload } }: Candidate, earlier: Version, later: 
 /** Also if either has no date. */
 function onOtherDay(candidate: Candidate, earlier: Version, later: Version): Verdict | null {
   const { sign, earlier: from, later: to } = candidate;
-  const follows =
-    (to.date !== null && earlier.closing.nextMeeting === to.date) ||
-    (from.date !== null && later.header.previousMeeting === from.date);
-  if (follows || !isSimilar(earlier, later)) return null;
+  const isAnnounced = to.date !== null && earlier.closing.nextMeeting === to.date;
+  if ((from.date !== null && later.header.previousMeeting === from.date) || !isSimilar(earlier, later)) return null;
+  const [isClose, verdict] = [isNear(from, to), byBusiness(candidate, earlier, later)];
+  if (sign === 'text' || isAnnounced || verdict === successor) return verdict;
   const { ofShorter, ofLonger, business } = overlapOf(earlier, later);
   const fields = fieldsApart(earlier, later);
   const isCopy = ofLonger >= rules.sameText && fields === 0 && business() >= rules.ampleBusiness;
-  const isClose = isNear(from, to);
   if (sign !== 'place') {
-    if (!isCopy || !isOneBody(earlier, later)) return null;
+    if (!isCopy || !isOneBody(earlier, later)) return verdict;
     return isClose && !later.isPaper ? successor : doubt;
   }
   // The sittings of a hearing on two days in a row can have nearly the same few words.
@@ -181,3 +180,31 @@ function onOtherDay(candidate: Candidate, earlier: Version, later: Version): Ver
   if (isRevised && isOneBody(earlier, later)) return successor;
   return (hasBusiness || isClose) && (fields <= 1 || ofLonger >= rules.sameText) ? doubt : null;
 }
+
+/** Their dates speak for two meetings, so only the same business makes them one. A matter may return word for word. */
+function byBusiness({ earlier: from, later: to }: Candidate, earlier: Version, later: Version): Verdict | null {
+  if (later.isPaper || later.isExtract() || !isOneBody(earlier, later)) return null;
+  const { ofShorter, ofLonger, business } = overlapOf(earlier, later);
+  if (ofLonger < rules.sameText) return null;
+  // Less will do if other meetings have shown what the template is.
+  const isTemplateKnown = later.standing().size >= rules.someBusiness;
+  const isAmple = business() >= (isTemplateKnown ? rules.someBusiness : rules.ampleBusiness);
+  const [isRevision, fields] = [byLabels(earlier, later) !== 0, fieldsApart(earlier, later)];
+  if (fields > Number(isAmple && isRevision)) return null;
+  if (!isAmple) return isRevision && ofLonger >= rules.unchangedText && business() >= rules.someBusiness ? doubt : null;
+  // A clerk may begin the next minutes from a copy, and change little but its names and sums.
+  const [before, now] = [earlier.content(), later.content()];
+  const isUnchanged =
+    ofShorter >= rules.unchangedText &&
+    before.figures.symmetricDifference(now.figures).size === 0 &&
+    (from.name === to.name || before.words.isSubsetOf(now.words) || now.words.isSubsetOf(before.words));
+  const isPastNext = [earlier, later].some(({ closing }) => (closing.nextMeeting ?? '~') <= (to.date ?? ''));
+  const isAttendedAlike = earlier.attendees().symmetricDifference(later.attendees()).size === 0;
+  return isRevision && isUnchanged && fields === 0 && isAttendedAlike && !isPastNext ? successor : doubt;
+}
+
+/** Tells the versions of a meeting from two meetings, whatever their dates and bodies are. */
+export const haveOneBusiness = (one: Version, other: Version): boolean =>
+  overlapOf(one, other).ofShorter >= rules.sameText &&
+  hasSameBusiness(one, other, rules.containedText) &&
+  !(hasOwnItem(one, other, true) && hasOwnItem(other, one, true));

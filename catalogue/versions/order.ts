@@ -28,6 +28,12 @@ export const byPrecedence = (one: Version, other: Version): number =>
   revisionOf(other.file.path) - revisionOf(one.file.path) ||
   byTimes(one, other);
 
+/** The same by status, delivery and name alone, which say that one is meant as a revision. */
+export const byLabels = (one: Version, other: Version): number =>
+  one.statusRank - other.statusRank ||
+  Number(one.arrival < other.arrival) - Number(one.arrival > other.arrival) ||
+  revisionOf(other.file.path) - revisionOf(one.file.path);
+
 /** An approved extract must not displace the complete draft, nor a copy with a misread body its equal. */
 export function orderOf(documents: readonly Version[]): {
   sorted: Version[];

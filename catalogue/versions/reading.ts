@@ -10,7 +10,8 @@ import { textOrNull } from '../links/values.ts';
 import { memoised } from '../memoised.ts';
 import { wordsOf } from '../search/folding.ts';
 import type { Business, Content, Version } from './comparison.ts';
-import { arrivalOf } from './tables.ts';
+import { replacedIn } from './repository.ts';
+import { arrivalOf, storedVersionsIn } from './tables.ts';
 
 export type Row = Readonly<Record<string, SQLOutputValue>>;
 
@@ -33,22 +34,31 @@ interface Day {
 export interface VersionReader {
   /** The nearest other days on which a body met. */
   daysAround(body: string | null, date: string | null): Day[];
-  attendeesOf(id: string): Set<string>;
   versionOf(row: Row): Version;
 }
 
-export function versionReader(db: DatabaseSync): VersionReader {
+/** `replaced` are the ids of replaced versions. Their dates are no days of a meeting, nor is their business standing wording. */
+export function versionReader(db: DatabaseSync, replaced: readonly string[] = []): VersionReader {
+  const counts = 'id NOT IN (SELECT value FROM json_each(?3))';
   const nearest = (condition: string, order: string): string =>
-    `SELECT * FROM (SELECT DISTINCT coalesce(date, '') FROM meetings WHERE body_id = ?1 AND ${condition}
+    `SELECT * FROM (SELECT DISTINCT coalesce(date, '') FROM meetings WHERE body_id = ?1 AND ${condition} AND ${counts}
       ORDER BY 1 ${order} LIMIT ${rules.standingNeighbours})`;
   const days = db.prepare(
     `SELECT date, id, max(printf('%012d', characters) || id) FROM meetings INDEXED BY meetings_by_body_and_date
-      JOIN documents USING (id) WHERE body_id = ?1 AND coalesce(date, '') IN (
+      JOIN documents USING (id) WHERE body_id = ?1 AND ${counts} AND coalesce(date, '') IN (
         ${nearest("coalesce(date, '') > '' AND coalesce(date, '') < ?2", 'DESC')}
         UNION ALL ${nearest("coalesce(date, '') > ?2", 'ASC')}) GROUP BY coalesce(date, '') ORDER BY coalesce(date, '')`,
   );
+  const ofBody = db.prepare(
+    `SELECT body_id, json_group_array(id) AS ids FROM meetings WHERE id IN (SELECT value FROM json_each(?)) GROUP BY 1`,
+  );
+  const leftOut = new Map(ofBody.all(JSON.stringify(replaced)).map((row) => [row.body_id, row.ids]));
   const daysOf = memoised((body) =>
-    memoised((date) => days.all(body, date).map((day): Day => ({ date: String(day.date), id: String(day.id) }))),
+    memoised((date) =>
+      days
+        .all(body, date, leftOut.get(body) ?? '[]')
+        .map((day): Day => ({ date: String(day.date), id: String(day.id) })),
+    ),
   );
   const daysAround: VersionReader['daysAround'] = (body, date) =>
     body === null || date === null ? [] : daysOf(body)(date);
@@ -58,7 +68,6 @@ export function versionReader(db: DatabaseSync): VersionReader {
   const bodies = db.prepare('SELECT body_id FROM meeting_bodies WHERE meeting = ?');
   return {
     daysAround,
-    attendeesOf,
     versionOf(row) {
       const [id, body] = [String(row.id), textOrNull(row.body_id)];
       const around = daysAround(body, textOrNull(row.date));
@@ -111,6 +120,13 @@ export function versionReader(db: DatabaseSync): VersionReader {
   };
 }
 
+/** For documents that have a meeting. */
+export function versionFinder(db: DatabaseSync): (id: string) => Version {
+  const select = db.prepare(`SELECT ${versionColumns} FROM meetings m JOIN documents d USING (id) WHERE id = ?`);
+  const { versionOf } = versionReader(db, replacedIn(storedVersionsIn(db)));
+  return memoised((id) => versionOf(select.get(id) ?? { id }));
+}
+
 function once<Value>(compute: () => Value): () => Value {
   let value: Value | undefined;
   return () => {
@@ -131,13 +147,19 @@ const pairOf = (one: number, other: number): number => (one < other ? other * ot
 
 const textOf = (rows: readonly Row[]): string => rows.map(({ title, text }) => `${title}\n${text ?? ''}`).join('\n');
 
+const itemsSql = `SELECT id, number, title, case_number, closed, level,
+    (SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id) AS text
+  FROM items i WHERE meeting = ? ORDER BY position`;
+
 /** A document without items is compared by its other text. */
-function contentReader(db: DatabaseSync): (id: string) => Content {
-  const items = db.prepare(
-    `SELECT id, number, title, case_number, closed, level, (SELECT group_concat(text, ' ' ORDER BY position) FROM sections WHERE item = i.id) AS text
-      FROM items i WHERE meeting = ? ORDER BY position`,
-  );
+export function textReader(db: DatabaseSync): (id: string, rows?: readonly Row[]) => string {
+  const items = db.prepare(itemsSql);
   const passages = db.prepare("SELECT '' AS title, text FROM passages WHERE meeting = ? ORDER BY position");
+  return (id, rows = items.all(id)) => textOf(rows.length > 0 ? rows : passages.all(id));
+}
+
+function contentReader(db: DatabaseSync): (id: string) => Content {
+  const [items, wholeText] = [db.prepare(itemsSql), textReader(db)];
   const decisions = db.prepare('SELECT text FROM decisions WHERE item = ?');
   const numbers = new Map<string, number>();
   const numberOf = (word: string): number => numbers.get(word) ?? numbers.set(word, numbers.size + 1).size;
@@ -156,7 +178,7 @@ function contentReader(db: DatabaseSync): (id: string) => Content {
   };
   return (id) => {
     const rows = items.all(id);
-    const text = textOf(rows.length > 0 ? rows : passages.all(id));
+    const text = wholeText(id, rows);
     const printed = wordsOf(text, 'und');
     const words = printed.map(numberOf);
     return {

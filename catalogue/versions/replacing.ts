@@ -2,13 +2,15 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '../check-up/rows.ts';
 import type { Placement } from '../links/bodies/writing.ts';
+import { rules } from '../links/rules.ts';
 import { memoised } from '../memoised.ts';
 import { type Arrived, byArrival, candidatesAmong, readArrived, readShared } from './candidates.ts';
+import { overlapOf } from './comparison.ts';
 import { judge } from './judge.ts';
-import { byPrecedence } from './order.ts';
+import { byLabels, byPrecedence } from './order.ts';
 import { inOpenPairs, openCandidates } from './pairs.ts';
-import { type VersionReader, versionColumns } from './reading.ts';
-import { idsIn, orderedIn } from './repository.ts';
+import { versionColumns, versionReader } from './reading.ts';
+import { idsIn, orderedIn, replacedIn } from './repository.ts';
 import { storedVersionsIn } from './tables.ts';
 
 interface Pair {
@@ -28,15 +30,10 @@ export interface Said {
 }
 
 /** Returns the placements of the documents whose links have changed. */
-export function writeSuccessions(
-  db: DatabaseSync,
-  reader: VersionReader,
-  affected: readonly Placement[],
-  said: Said,
-): Placement[] {
+export function writeSuccessions(db: DatabaseSync, affected: readonly Placement[], said: Said): Placement[] {
   const linesOf = (links: readonly Link[]): Set<string> =>
     new Set(links.map(({ earlier, later, is_sure }) => `${earlier} ${later} ${is_sure}`));
-  const links = findLinks(db, reader, affected, said);
+  const links = findLinks(db, affected, said);
   const changed = linesOf(links).symmetricDifference(linesOf(rowsOf(db, 'SELECT * FROM link_successions')));
   if (changed.size === 0) return [];
   db.exec('DELETE FROM link_successions');
@@ -53,12 +50,7 @@ export const placementsOf = (db: DatabaseSync, ids: readonly string[]): Placemen
     .prepare('SELECT id, scope, body_id, date FROM meetings WHERE id IN (SELECT value FROM json_each(?))')
     .all(JSON.stringify(ids));
 
-function findLinks(
-  db: DatabaseSync,
-  reader: VersionReader,
-  affected: readonly Placement[],
-  { areCopies, areApart }: Said,
-): Link[] {
+function findLinks(db: DatabaseSync, affected: readonly Placement[], { areCopies, areApart }: Said): Link[] {
   const [versions, shared] = [storedVersionsIn(db), readShared(db)];
   // The other organizations have no new candidates, and those that were ruled out stay so.
   const scopes = affected.map(({ scope }) => scope ?? null);
@@ -67,6 +59,7 @@ function findLinks(
   const select = db.prepare(
     `SELECT ${versionColumns}, m.date_source FROM meetings m JOIN documents d ON d.id = m.id WHERE m.id = ?`,
   );
+  const reader = versionReader(db, replacedIn(versions));
   const rowOf = memoised((id) => select.get(id) ?? {});
   const versionOf = memoised((id) => reader.versionOf(rowOf(id)));
   const haveOwnDates = ({ earlier, later }: Pair): boolean =>
@@ -78,15 +71,17 @@ function findLinks(
     .filter(({ earlier, later }) => byId.has(earlier) && byId.has(later));
   const known = new Set(stored.flatMap(({ earlier, later }) => [earlier + later, later + earlier]));
   const replaced = new Set(stored.map(({ earlier }) => earlier));
-  const judged = openCandidates(db, reader, [...byId.keys()], candidatesAmong(documents, shared)).flatMap(
+  const areAlike = (one: string, other: string): boolean =>
+    overlapOf(versionOf(one), versionOf(other)).ofLonger >= rules.sameText;
+  const judged = openCandidates(db, areAlike, [...byId.keys()], candidatesAmong(db, documents, shared)).flatMap(
     (candidate) => {
       const [earlier, later] = [candidate.earlier.id, candidate.later.id];
       const found = known.has(earlier + later) ? null : judge(versionOf(later), versionOf(earlier), candidate);
       if (found === null) return [];
       const verdict = found.reason === null ? 'doubt' : 'successor';
       // They lie in different places, so a draft that came later has not taken the place of its minutes.
-      if (candidate.sign !== 'print' || byPrecedence(versionOf(earlier), versionOf(later)) >= 0)
-        return { earlier, later, verdict };
+      const order = candidate.sign === 'print' ? byPrecedence : candidate.sign === 'text' && found.reason && byLabels;
+      if (!order || order(versionOf(earlier), versionOf(later)) >= 0) return { earlier, later, verdict };
       replaced.add(later);
       return { earlier: later, later: earlier, verdict };
     },

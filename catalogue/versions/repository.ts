@@ -45,9 +45,14 @@ export const idsIn = ({ versions }: VersionList): string[] => versions.map((vers
 export const orderedIn = ({ lists }: StoredVersions): string[] =>
   lists.flatMap(({ versions }) => versions.flatMap((each) => (each.isOrdered ? each.id : [])));
 
-/** What people have chosen. Each is its kind and the ids, with commas between them. */
+/** The versions whose place another has taken. */
+export const replacedIn = ({ lists }: StoredVersions): string[] =>
+  lists.flatMap(({ versions }) => versions.flatMap((each) => (each.replacedBy ? each.id : [])));
+
+/** What the links depend on. Each is its kind and the ids, with commas between them. */
 export const choicesIn = (stored: StoredVersions): string[] => [
   ...orderedIn(stored).map((each) => `order,${each}`),
+  ...replacedIn(stored).map((each) => `replaced,${each}`),
   ...stored.apart.map((pair) => `apart,${pair}`),
 ];
 

@@ -43,7 +43,7 @@ export function storedVersionsIn(db: DatabaseSync): StoredVersions {
   return row ? JSON.parse(String(row.json)) : noVersions;
 }
 
-/** Returns the ids of the documents that a person has ordered or told apart in another way than before. */
+/** Returns the ids of the documents that are replaced, ordered or told apart in another way than before. */
 export function writeStoredVersions(db: DatabaseSync, stored: StoredVersions): string[] {
   const changed = new Set(choicesIn(stored)).symmetricDifference(new Set(choicesIn(storedVersionsIn(db))));
   db.exec('DELETE FROM link_stored_versions');

@@ -61,12 +61,16 @@ export function writeVersions(
   const declared = edits.flatMap((edit) => (edit.subject === 'copy' ? edit.targets : []));
   const areCopies = (...ids: string[]): boolean =>
     declared.some(({ documents }) => ids.every((id) => documents.includes(documentAnchor(id))));
-  const reader = versionReader(db);
   // Public output lacks the earlier versions.
   const apart = new Set(checked ? [] : storedVersionsIn(db).apart.map((pair) => pair.toSorted().join()));
   const areApart = (...ids: string[]): boolean => apart.has(ids.sort().join());
-  const isSettled = checked !== undefined || (hasSameCandidates && haveSameVerdicts(db, reader));
-  const reached = isSettled ? [] : writeSuccessions(db, reader, affected, { areCopies, areApart });
+  const isSettled = checked !== undefined || (hasSameCandidates && haveSameVerdicts(db));
+  const reached = isSettled ? [] : writeSuccessions(db, affected, { areCopies, areApart });
+  const earlier = db.prepare('SELECT earlier FROM link_successions WHERE is_sure').all();
+  const reader = versionReader(
+    db,
+    earlier.map((row) => String(row.earlier)),
+  );
   const replaced = db.prepare(
     'SELECT ?1 AS id UNION SELECT earlier FROM link_successions WHERE later = ?1 AND is_sure',
   );

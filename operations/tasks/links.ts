@@ -235,11 +235,12 @@ export const undoLinkEdit = defineTask({
     number: z.int().optional().describe('fails with `conflict` unless this is the latest edit of the subject itself'),
   }),
   /** Without a number, an edit of the organization counts as one of bodies, and an edit of an office as one of people. */
-  async run({ store, catalogue }, { subject, number }): Promise<SavedLinkEdit> {
+  async run({ store, catalogue, protectAll }, { subject, number }): Promise<SavedLinkEdit> {
     const hasRelated = number === undefined && (subject === 'body' || subject === 'person');
     const latest = hasRelated ? await latestEdit(store, subject, related[subject]) : undefined;
     const reverted = await undoEdit(store, latest?.subject ?? subject, number);
     await afterSaving(catalogue.linksEdited());
+    if (subject === 'copy') await afterSaving(protectAll(null));
     return { subject: reverted.subject, action: reverted.action };
   },
 });

@@ -29,8 +29,8 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { organizationFilter } from '#schemas/organization.ts';
 import type { TaskContext } from '../archive/context.ts';
 import { lostCorrectionsOf } from '../runs/successors.ts';
-import { readUpdates } from '../updates/history.ts';
-import { vanishedFiles } from '../updates/vanished.ts';
+import { isDuring, readUpdates } from '../updates/history.ts';
+import { type VanishedFile, vanishedFiles } from '../updates/vanished.ts';
 import { NotFound } from './not-found.ts';
 import { defineTask, InputError } from './task.ts';
 
@@ -39,18 +39,19 @@ export const news = defineTask({
   input: newsQuery,
   async run(context, { since, organization, limit }): Promise<News> {
     const { store, catalogue } = context;
+    const versions = await catalogue.read(false, earlierVersions);
+    const replaced = new Set(versions.map(({ file }) => file));
+    const losses = (await vanishedFiles(store)).filter(({ id }) => !replaced.has(id));
     // A day starts at local midnight.
     const moment = since
       ? new Date(since.includes('T') ? since : `${since}T00:00`).toISOString()
-      : await latestDelivery(context);
-    const versions = await catalogue.read(false, earlierVersions);
+      : await latestDelivery(context, losses);
     const byId = new Map(versions.map(({ successor, successorPath }) => [successor, successorPath]));
     const lost = [...(await lostCorrectionsOf(context, versions))].flatMap(([id, own]) =>
       own.map((each) => ({ ...each, id, file: byId.get(id) ?? '' })),
     );
-    const replaced = new Set(versions.map(({ file }) => file));
-    const vanished = (await vanishedFiles(store))
-      .filter(({ id, since }) => !replaced.has(id) && moment !== null && since >= moment)
+    const vanished = losses
+      .filter(({ since }) => moment !== null && since >= moment)
       .map(({ id, path, isWithdrawn }) => ({ id, file: path, isWithdrawn }));
     const ids = [...lost, ...vanished].map(({ id }) => id);
     const chosen = new Set(await catalogue.read(false, (db) => ids.filter(organizationTest(db, organization))));
@@ -66,11 +67,20 @@ export const news = defineTask({
   },
 });
 
-/** An update imports each of its sources by itself, but is one delivery. */
-async function latestDelivery({ store, catalogue }: TaskContext): Promise<string | null> {
-  const run = await catalogue.read(false, latestImport);
-  const update = (await readUpdates(store)).find(({ started, ended }) => run && started <= run && run <= ended);
-  return update?.started ?? run;
+/** An update imports each of its sources by itself, but is one delivery, also if it only finds that a file is gone. */
+async function latestDelivery(
+  { store, catalogue }: TaskContext,
+  losses: readonly VanishedFile[],
+): Promise<string | null> {
+  const [run, updates] = [await catalogue.read(false, latestImport), await readUpdates(store)];
+  const startOf = (time: string): string | undefined => updates.find((update) => isDuring(update, time))?.started;
+  const starts = [...losses.map(({ since }) => startOf(since)), run && (startOf(run) ?? run)];
+  return (
+    starts
+      .flatMap((start) => start ?? [])
+      .sort()
+      .at(-1) ?? null
+  );
 }
 
 // Follows a search under a name, lists the followed searches, gives the timeline of one, and removes or restores one.

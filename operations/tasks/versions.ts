@@ -4,10 +4,12 @@ import { textOrNull } from '#catalogue/links/values.ts';
 import { takenDownIds } from '#catalogue/protection/taken-down.ts';
 import { itemCount } from '#catalogue/tables/items.ts';
 import { withOrder, withoutApart, withTakenOut } from '#catalogue/versions/changes.ts';
+import { overlapOf } from '#catalogue/versions/comparison.ts';
+import { haveOneBusiness } from '#catalogue/versions/judge.ts';
 import { earlierVersions, lostItems, unorderedVersions } from '#catalogue/versions/lists.ts';
 import { byPrecedence } from '#catalogue/versions/order.ts';
-import { versionColumns, versionReader } from '#catalogue/versions/reading.ts';
-import { changeVersions, existingIn, idsIn, readVersions } from '#catalogue/versions/repository.ts';
+import { versionFinder } from '#catalogue/versions/reading.ts';
+import { changeVersions, existingIn, idsIn, orderedIn, readVersions } from '#catalogue/versions/repository.ts';
 import { arrivalOf, storedVersionsIn } from '#catalogue/versions/tables.ts';
 import { afterSaving } from '#pipeline/store/edits/after-saving.ts';
 import { noteEditOfMany } from '#pipeline/store/edits/recent.ts';
@@ -34,6 +36,7 @@ export const editVersions = defineTask({
     // This stores the lists as they are now, and passes on what the versions must share before they part.
     await context.protectAll(null);
     const before = await versionsOf(context, id);
+    if ('ids' in request && !request.confirmed) await requireOneBusiness(context, ids, before);
     if (request.action === 'dismiss') {
       const keys = before.lostCorrections.flatMap(({ key }) => (request.keys?.includes(key) === false ? [] : key));
       if (keys.length < Math.max(1, request.keys?.length ?? 0))
@@ -46,13 +49,45 @@ export const editVersions = defineTask({
     else {
       const listed = (await readVersions(store)).lists.map(idsIn).filter((list) => list.includes(id));
       const exists = await existingIn(store, listed.flat());
-      await changeVersions(store, (stored) => withTakenOut(stored, id, exists));
+      const leaving = await context.catalogue.read(false, (db) => leavingWith(db, before));
+      await changeVersions(store, (stored) => withTakenOut(stored, leaving, exists));
     }
     await afterSaving(applyLists(context));
     await afterSaving(noteCounting(context, [...ids, ...before.versions.map((version) => version.id)]));
     return afterSaving(versionsOf(context, id));
   },
 });
+
+async function requireOneBusiness(
+  { catalogue }: TaskContext,
+  ids: readonly string[],
+  { id, versions }: MeetingVersions,
+): Promise<void> {
+  const [one, other] = await catalogue.read(false, (db) => {
+    const versionOf = versionFinder(db);
+    const foreign = ids.filter((each) => !versions.some((version) => version.id === each));
+    const found = foreign.find((each) => !haveOneBusiness(versionOf(each), versionOf(id)));
+    return found ? describe(db, [found, id]) : [];
+  });
+  if (one && other)
+    throw new MinutebookError(
+      'conflict',
+      `${one.path} and ${other.path} have different business, so they were not joined.`,
+      {
+        advice: 'Only one of them would be counted and published. If that is right, add --yes, or send `confirmed`.',
+      },
+    );
+}
+
+/** Of two meetings that a person has joined, the one that is taken out keeps its own versions. */
+function leavingWith(db: DatabaseSync, { id, versions }: MeetingVersions): string[] {
+  const [ids, versionOf] = [versions.map((each) => each.id), versionFinder(db)];
+  const share = (one: string, other: string): number => overlapOf(versionOf(one), versionOf(other)).ofShorter;
+  const [farthest = id] = ids.filter((each) => each !== id).sort((one, other) => share(one, id) - share(other, id));
+  const isJoined = orderedIn(storedVersionsIn(db)).some((each) => ids.includes(each));
+  if (!isJoined || haveOneBusiness(versionOf(id), versionOf(farthest))) return [id];
+  return ids.filter((each) => each === id || share(each, id) > share(each, farthest));
+}
 
 /** The version that now counts takes over the corrections and metadata of the others at once. */
 async function applyLists({ store, catalogue, protectAll }: TaskContext): Promise<void> {
@@ -77,8 +112,7 @@ async function join(context: TaskContext, one: MeetingVersions, other: MeetingVe
   await applyLists(context);
   if ((await versionsOf(context, one.id)).versions.some(({ id }) => id === other.id)) return;
   const last = await catalogue.read(false, (db) => {
-    const select = db.prepare(`SELECT ${versionColumns} FROM meetings m JOIN documents d USING (id) WHERE id = ?`);
-    const found = [others, own].flatMap((ids) => select.all(ids.at(-1) ?? '')).map(versionReader(db).versionOf);
+    const found = [other, one].map(({ versions }) => versions.at(-1)?.id ?? '').map(versionFinder(db));
     // A misread body or date is a common reason for the two meetings, and says nothing of their order.
     const ranked = found.map((each) => ({ ...each, isStray: false }));
     return ranked.sort((left, right) => Number(left.isPaper) - Number(right.isPaper) || byPrecedence(left, right));

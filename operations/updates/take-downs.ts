@@ -55,7 +55,7 @@ async function lossesOf(context: TaskContext, address: string, files: HeldFile[]
   const open = keepsPublic ? [] : [...absent, ...down, ...overdue];
   if (open.length + back.size === 0 && !files.some(({ isPutBack }) => isPutBack)) return { gone };
 
-  const held = await readHeldMeetings(context);
+  const held = await readHeldMeetings(context, absent);
   const lost = absent.filter((file) => sightingOf(file, (place) => held.isFollowed(file.id, place)) === 'gone');
   // A draft often goes when its minutes come, and an agenda gives them its address.
   const counts = (file: HeldFile): boolean =>

@@ -147,6 +147,6 @@ it('joins two meetings, undoes a take-out, and passes on a given date at once', 
   await office.import();
   await office.archive.metadata({ id: draft, set: { date: '2025-01-21' } });
   expect(await office.dates()).toHaveLength(3);
-  expect(await order(office, 'join', signed, draft)).toEqual([draft, signed]);
+  expect(await order(office, 'join', signed, draft, '--yes')).toEqual([draft, signed]);
   expect((await run(office, 'query', 'SELECT max(date) FROM held_meetings')).stdout).toContain('2025-01-21');
 });

@@ -31,9 +31,10 @@ export function addCheckUp(program: Command): void {
   command
     .command('settle <id> [answer]')
     .description('merge, confirm, or give the name or date that a doubt asks for; "yes" says that one file is a copy')
+    .option('--document <id>', 'which of two files gets the date (default: the first)')
     .option('--author <name>', 'name to save a correction under (default: your user name)')
-    .action((id: string, answer: string | undefined, { author }: { author?: string }) =>
-      settle({ id, answer, author }, command),
+    .action((id: string, answer: string | undefined, { author, document }: { author?: string; document?: string }) =>
+      settle({ id, answer, author, document }, command),
     );
   command
     .command('dismiss <id>')

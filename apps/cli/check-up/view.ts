@@ -70,14 +70,24 @@ function doubtLines(doubt: Doubt, place: Place, all: boolean): string {
     kind: command(doubt.kind === 'doubtful-paper' ? 'Count it as minutes' : 'Make it a paper', 'settle', id),
     none: command(remedies[doubt.kind] ?? 'Import the minutes, or if there are none', 'dismiss', id),
   };
+  const redating = (one: Doubt['documents'][number]): string =>
+    command(
+      `Give the date of ${oneLine(one.path ?? one.name)}`,
+      'settle',
+      id,
+      answer,
+      '--document',
+      one.id.slice(0, shownDigits),
+    );
   return [
     `\n${pc.yellow(id)}  ${dismissed ? '(dismissed) ' : ''}${doubt.organization ? `${oneLine(doubt.organization)}: ` : ''}${oneLine(doubtText(doubt, doubt.dates), maxLength)}`,
     ...documents.map((one) =>
       pc.dim(`${one.id.slice(0, shownDigits)}  ${one.date ?? 'no date'}  ${oneLine(one.path ?? one.name)}`),
     ),
     ...(suggested.length > 0 && !isLikely ? [`It may be ${suggested.join(' or ')}.`] : []),
-    commands[action ?? 'none'],
-    ...(doubt.kind === 'same-day' ? [command('If one is a copy', 'settle', id, 'yes')] : []),
+    ...(doubt.kind === 'same-day'
+      ? [...documents.map(redating), command('If one is a copy', 'settle', id, 'yes')]
+      : [commands[action ?? 'none']]),
     ...(similar.length > 0
       ? [command(`${similar.length} more like it. If all are right`, 'dismiss', id, '--similar')]
       : []),

@@ -26,7 +26,7 @@ export const isHeldBack = ({ ofFile, hasLapsed, added }: Inheritance): boolean =
   added.some((each) => isAttachmentHold(each) || each.isUnplaced);
 
 /** It quotes nothing, because the log of a public job may be kept where hidden text must not be. */
-export function inheritanceLines({ id, name, added: all, ofFile, hasLapsed }: Inheritance): string[] {
+export function inheritanceLines({ id, name, added: all, ofFile, hasLapsed, isParted }: Inheritance): string[] {
   const lines: string[] = [];
   const short = id.slice(0, shownDigits);
   const document = `${oneLine(name)} (${short})`;
@@ -43,6 +43,8 @@ export function inheritanceLines({ id, name, added: all, ofFile, hasLapsed }: In
       `${pc.yellow('warning')} ${document} is withheld from the public, because it is like a document that was removed. See \`minutebook corrections list ${short}\`.`,
     );
   if (ofFile === 'metadata') lines.push(`${document} now has the metadata of the file that it replaces.`);
+  if (isParted)
+    lines.push(`${document} no longer has the corrections and metadata of another meeting. Its masks stay.`);
   const { approvals = [], corrections = [] } = Object.groupBy(all.filter(isCarried), ({ carried }) =>
     carried?.changes[0]?.op === 'clear' ? 'approvals' : 'corrections',
   );

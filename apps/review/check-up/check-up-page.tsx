@@ -110,6 +110,7 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
   const isAboutPerson = doubt.kind === 'ambiguous-name' || doubt.kind === 'unknown-voter';
   const hasOtherName = doubt.kind === 'duplicate-body' && doubt.reason !== null;
   const [answer, setAnswer] = useState(doubt.kind === 'inferred-organization' ? doubt.names[0] : doubt.dates[0]);
+  const [redated, setRedated] = useState(doubt.kind === 'same-day' ? doubt.documents[0] : undefined);
   const { mutate, error, isPending } = useAnswer(doubt.id, onDone);
   return (
     <form
@@ -117,7 +118,7 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
       aria-labelledby={textId}
       onSubmit={(event) => {
         event.preventDefault();
-        mutate({ action: 'settle', answer });
+        mutate({ action: 'settle', answer, document: redated?.id });
       }}
     >
       <div className="stack">
@@ -145,6 +146,17 @@ function DoubtCard({ doubt, onDone }: DoubtProps): ReactNode {
                   onChange={() => setAnswer(name)}
                 />{' '}
                 {name} {guests.includes(name) && t.guest}
+              </label>
+            ))}
+          </div>
+        )}
+        {canReview && redated && (
+          <div className="row" role="radiogroup" aria-label={t.redate}>
+            <span aria-hidden>{t.redate}</span>
+            {doubt.documents.map((one) => (
+              <label key={one.id} className="check">
+                <input type="radio" name={textId} checked={redated.id === one.id} onChange={() => setRedated(one)} />{' '}
+                {one.path ?? one.name}
               </label>
             ))}
           </div>

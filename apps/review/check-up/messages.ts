@@ -13,6 +13,7 @@ const danishReasons: Readonly<Record<string, string>> = {
   'the printed weekday does not fit': 'ugedagen i referatet passer ikke',
   'it calls a later meeting the previous one': 'det kalder et senere møde for det forrige',
   'it is out of order in its file': 'det bryder rækkefølgen i filen',
+  'it took the place of minutes with a later date': 'det afløste et referat med en senere dato',
   'it is years from the other meetings': 'det ligger flere år fra de andre møder',
 };
 
@@ -49,7 +50,7 @@ function danishDoubt(doubt: Doubt, dates: readonly string[]): string {
     'doubtful-date': `Et møde i ${file} er dateret ${date}, men ${danishReasons[doubt.reason ?? ''] ?? 'noget taler imod det'}.`,
     'same-day': otherDate
       ? `${file} fra ${date} kan være en rettet kopi af ${otherFile} fra ${otherDate}, men begge tæller som møder i ${body}. Er det ene en kopi?`
-      : `${file} og ${otherFile} tæller begge som møder i ${body} den ${date}. Er det første fejldateret, eller er det ene en kopi?`,
+      : `${file} og ${otherFile} tæller begge som møder i ${body} den ${date}. Er et af dem fejldateret, eller er det ene en kopi?`,
     'doubtful-minutes': `${file} tæller som et referat, men viser kun få tegn på et møde. Er det materiale, fx en dagsorden eller en rapport?`,
     'doubtful-paper': `${file} regnes ikke for et referat og giver derfor hverken møde eller beslutninger. Er det et referat?`,
     'enclosed-minutes': `Dagsordenen ${file} indeholder referat${date ? ` fra ${dates.join(' og ')}` : ''}, som arkivet ikke har andre steder. Det giver ingen oplysninger, før du markerer, hvor det begynder.`,
@@ -74,6 +75,7 @@ export const messages = defineMessages({
     fields: { name: 'Name', date: 'Date' },
     actions: { name: 'Save the name', date: 'Save the date', merge: 'Merge', confirm: 'Confirm the dates' },
     mayBe: 'It may be:',
+    redate: 'Change the date of:',
     guest: '(not a member)',
     dismiss: 'Leave as it is',
     similar: (n: number) => `${n.toLocaleString('en')} more like it`,
@@ -108,6 +110,7 @@ export const messages = defineMessages({
     fields: { name: 'Navn', date: 'Dato' },
     actions: { name: 'Gem navnet', date: 'Gem datoen', merge: 'Slå sammen', confirm: 'Bekræft datoerne' },
     mayBe: 'Det kan være:',
+    redate: 'Ret datoen for:',
     guest: '(ikke medlem)',
     dismiss: 'Lad det stå',
     similar: (n) => `${n.toLocaleString('da')} flere af samme slags`,

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { News } from '#catalogue/news/schema.ts';
 import { bodyText } from '#schemas/organization.ts';
+import { LostCorrectionText } from '../document/versions/lost-correction.tsx';
 import { useCatalogue } from '../frame/catalogue.ts';
 import { useFormat } from '../frame/format.ts';
 import { useMessages } from '../frame/language.tsx';
@@ -93,9 +94,9 @@ export function NewsSection({ allMeetings }: { readonly allMeetings: number }): 
         ))}
       </Group>
       <Group title={t.lost(lostCorrections.total)} total={lostCorrections.total}>
-        {lostCorrections.listed.map(({ id, key, file, quote, values }) => (
-          <li key={key}>
-            <Link href={links.document(id)}>{file}</Link> <span className="muted">{values.join(', ') || quote}</span>
+        {lostCorrections.listed.map((lost) => (
+          <li key={lost.key}>
+            <Link href={links.document(lost.id)}>{lost.file}</Link>: <LostCorrectionText lost={lost} />
           </li>
         ))}
       </Group>

@@ -18,6 +18,7 @@ const doubtRequest = z.discriminatedUnion('action', [
   z.strictObject({
     action: z.literal('settle'),
     answer: z.string().max(1_000).optional().describe('a name or date, or `yes` for a copy'),
+    document: z.string().max(64).optional().describe('which of its `documents` gets the date; default: the first'),
     withUndo,
   }),
   z.strictObject({
@@ -76,7 +77,12 @@ export function addCheckUpRoutes(app: App, { archive }: ServerContext): void {
       }
       const saved = await (body.action === 'dismiss'
         ? archive.run('dismissDoubt', { id: params.id, similar: body.similar, allWordings: body.allWordings })
-        : archive.run('settleDoubt', { id: params.id, answer: body.answer, author: authorOf(request) }));
+        : archive.run('settleDoubt', {
+            id: params.id,
+            answer: body.answer,
+            document: body.document,
+            author: authorOf(request),
+          }));
       answers.set(authorOf(request), [...answersOf(authorOf(request)), saved.undo].slice(-keptAnswers));
       return body.withUndo ? saved.undo : reply.code(204).send();
     },

@@ -34,6 +34,12 @@ const uploadQuery = z.object({
   alreadyPublic: flag.describe('the files are already public, and count as approved; needs the scope review'),
   needsApproval: flag.describe('nothing of a document is public until a person approves it'),
   byWording: flag.describe('the public gets all but what sounds closed; needs the scope review'),
+  continues: z
+    .string()
+    .regex(/^\d{8}T\d{6}Z-[0-9a-f]{6}$/)
+    .optional()
+    .describe('the `batch` of an earlier upload of the same delivery; their order then says nothing about versions'),
+  modified: z.iso.datetime().optional().describe('when the files were last changed, in UTC'),
 });
 
 const maxPathLength = 1_000;
@@ -78,7 +84,7 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
   if (!query)
     throw new MinutebookError(
       'bad_args',
-      'The parameters textFiles, joinPages, alreadyPublic, needsApproval and byWording are true or false.',
+      'The parameters textFiles, joinPages, alreadyPublic, needsApproval and byWording are true or false, continues is the batch of an earlier upload, and modified is a time such as 2026-05-31T14:00:00Z.',
     );
   const listing = { textFiles: query.textFiles === 'true', joinPages: query.joinPages === 'true' };
   const answer = answerIn({
@@ -88,7 +94,7 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
   });
   // These make text public, as an approval does.
   if (answer === 'already-public' || answer === 'by-wording') requireScope(request.accessKey, { scope: 'review' });
-  const batch = await context.intake.openBatch();
+  const batch = await context.intake.openBatch(query.continues);
   const onFile = ({ path, result }: UploadedFile): void => {
     const file = fileResultOf(path, result);
     const document = file.result === 'taken' ? file.id : null;
@@ -98,7 +104,7 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
   const offerModels =
     request.hasSession && request.accessKey?.scopes.has('admin') ? context.modelsOffer?.ask : undefined;
   const upload = context.services.openUpload(batch, { limits: context.limits, offerModels, listing, answer, onFile });
-  const ignored = await readParts(request, upload, context.limits)
+  const ignored = await readParts(request, upload, context.limits, query.modified)
     .catch((error: unknown) => abort(upload, error))
     .finally(() => upload.close());
   for (const name of Object.keys(Object(request.query)))
@@ -120,7 +126,12 @@ async function acceptUpload(request: FastifyRequest, context: ServerContext): Pr
 }
 
 /** Returns the parts that were not used. */
-async function readParts(request: FastifyRequest, upload: UploadBatch, limits: ServerLimits): Promise<IgnoredPart[]> {
+async function readParts(
+  request: FastifyRequest,
+  upload: UploadBatch,
+  limits: ServerLimits,
+  saved?: string,
+): Promise<IgnoredPart[]> {
   const monitor = monitorUpload(limits);
   const ignored: IgnoredPart[] = [];
   let fileCount = 0;
@@ -133,7 +144,7 @@ async function readParts(request: FastifyRequest, upload: UploadBatch, limits: S
     if (++fileCount > limits.filesPerUpload)
       throw new MinutebookError('limit', `The upload has more than ${limits.filesPerUpload} files. Split it.`);
     const path = relativePath(part.filename ?? '');
-    await upload.addFile({ path, relative: path, open: () => monitor.chunks(part.file) });
+    await upload.addFile({ path, relative: path, saved, open: () => monitor.chunks(part.file) });
     const error = monitor.error();
     if (error !== null) throw error;
     // A rejected file is read to its end, because the next part comes after it.

@@ -2,7 +2,9 @@
 
 import { memoised } from '#catalogue/memoised.ts';
 import { keyOf, type Meeting, type Protection, readProtected } from '#catalogue/protection/meeting.ts';
+import { resolveAnchor } from '#extractors/annotations/anchor.ts';
 import { textKey } from '#extractors/annotations/quotes.ts';
+import { overlap } from '#extractors/annotations/spans.ts';
 import { isMeetingField } from '#extractors/annotators/corrections/locate.ts';
 import { isCarried, type LoggedCorrection } from '#extractors/annotators/corrections/log.ts';
 import { startOfFile } from '#extractors/meetings/position.ts';
@@ -33,13 +35,13 @@ const subjectOf = ({ record }: Meeting, entry: LoggedCorrection): string =>
   entry.inherited && isCarried(entry) ? entry.inherited.key : carriedKey(keyOf(record.id, entry.number), entry.time);
 
 /** What people have corrected in the `earlier` versions, which come latest first, and the target lacks. Oldest first. */
-function offeredTo(target: Meeting, earlier: readonly Meeting[]): Offered[] {
+function offeredTo(target: Meeting, earlier: readonly Meeting[], ops = ofFacts.union(ofOneText)): Offered[] {
   // Whoever has reviewed the target has seen its facts as they are.
   if (target.record.review?.status === 'reviewed') return [];
   const all = earlier.flatMap((source) =>
     source.ownLog
       .filter((entry) => (!entry.inherited && !entry.automatic) || isCarried(entry))
-      .filter(({ changes }) => changes.some(({ op }) => ofFacts.has(op) || ofOneText.has(op)))
+      .filter(({ changes }) => changes.some(({ op }) => ops.has(op)))
       .map((entry): Offered => ({ source, entry, key: subjectOf(source, entry) })),
   );
   // The latest version that has a correction says whether it is undone.
@@ -128,7 +130,34 @@ export async function carriedCorrections(
     const inherited = { document: source.record.id, key };
     carried.push({ inherited, quote: '', carried: { formatVersion, author, time, changes } });
   }
-  return [...carried, ...(await carriedApproval(target, earlier, pagesOf))];
+  return [
+    ...carried,
+    ...(await carriedDismissals(target, earlier, pagesOf)),
+    ...(await carriedApproval(target, earlier, pagesOf)),
+  ];
+}
+
+/** What a person has left public stays so where it stands as it did. Elsewhere the question is asked again. */
+async function carriedDismissals(
+  target: Meeting,
+  earlier: readonly Meeting[],
+  pagesOf: (id: string) => Promise<LaidOutRecord | null>,
+): Promise<Protection[]> {
+  const carried: Protection[] = [];
+  for (const { source, entry, key } of offeredTo(target, earlier, new Set(['dismiss-mask']))) {
+    const [from, to] = [await pagesOf(source.record.id), await pagesOf(target.record.id)];
+    if (!from || !to) continue;
+    const isOpen = (anchor: Anchor): boolean => {
+      const span = resolveAnchor(from.layout, anchor);
+      return span !== null && !from.record.review?.masks?.some((mask) => overlap(mask, span) > 0);
+    };
+    const changes = entry.changes.flatMap(
+      (change) => (change.op === 'dismiss-mask' && change.anchors.every(isOpen) && moved(change, from, to)) || [],
+    );
+    const [{ formatVersion, author, time }, inherited] = [entry, { document: source.record.id, key }];
+    if (changes.length > 0) carried.push({ inherited, quote: '', carried: { formatVersion, author, time, changes } });
+  }
+  return carried;
 }
 
 function mayFit(change: Change, { text }: Meeting): boolean {

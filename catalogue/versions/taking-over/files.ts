@@ -1,5 +1,6 @@
 // Gives the successor what belongs to the files of its earlier versions: metadata, a restriction, and a withdrawal.
 
+import { isDeepStrictEqual } from 'node:util';
 import { type Meeting, type Protection, readProtected } from '#catalogue/protection/meeting.ts';
 import { textKey } from '#extractors/annotations/quotes.ts';
 import { metadataIn, suppliedBy } from '#extractors/annotators/metadata/state.ts';
@@ -12,9 +13,11 @@ import { nextInput } from '#pipeline/stages/edits/metadata/supply.ts';
 import { answerHistory, changeAnswer, inForce, readSignature } from '#pipeline/store/edits/publication-answers.ts';
 import { noteEdit } from '#pipeline/store/edits/recent.ts';
 import { appendInput, readInputs } from '#pipeline/store/edits/repository.ts';
+import { keys } from '#pipeline/store/objects/keys.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
+import { documentState } from '#pipeline/store/records/repository.ts';
 import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
-import type { DocumentInput } from '#schemas/edits/input.ts';
+import type { DocumentInput, NewInput } from '#schemas/edits/input.ts';
 import type { Supplied } from '#schemas/edits/supplied.ts';
 import { approvalsIn } from './corrections.ts';
 
@@ -30,8 +33,49 @@ const described = ['organization', 'body', 'date', 'documentKind', 'shelfMark', 
 const statesOf = (inputs: readonly DocumentInput[]): Supplied[] =>
   inputs.filter(({ kind }) => kind === 'metadata').map((input) => suppliedBy(metadataIn([input])));
 
+type Field = (typeof described)[number];
+
+/** `decide` also gets a test of whether the last change of a field came with the file or from a person. */
+async function changeMetadata(
+  store: Store,
+  file: string,
+  decide: (inputs: readonly DocumentInput[], isOwn: (field: Field) => boolean) => NewInput | null,
+): Promise<boolean> {
+  const prefix = keys.automaticMetadata(file);
+  const automatic = await Array.fromAsync(store.list(prefix), ({ key }) => Number(key.slice(prefix.length)));
+  const appended = await appendInput(store, file, (inputs) => {
+    const [own, states] = [inputs.filter(({ kind }) => kind === 'metadata'), statesOf(inputs)];
+    return decide(inputs, (field) => {
+      const last = own.findLast((_, at) => !isDeepStrictEqual(states[at]?.[field], states[at - 1]?.[field]));
+      return last !== undefined && !automatic.includes(last.number);
+    });
+  });
+  if (appended) await store.putIfAbsent(`${prefix}${appended.number}`, new Uint8Array());
+  return appended !== null;
+}
+
+/** Removes the values that a file has taken over from the `others`, unless one of its `predecessors` has them too. */
+export async function takeBackMetadata(
+  store: Store,
+  file: string,
+  others: readonly string[],
+  predecessors: readonly string[],
+): Promise<boolean> {
+  const read = (ids: readonly string[]): Promise<Supplied[][]> =>
+    Array.fromAsync(ids, async (id) => statesOf(await readInputs(store, (await documentState(store, id)).fileId)));
+  const [former, kept] = [(await read(others)).flat(), (await read(predecessors)).flatMap((own) => own.slice(-1))];
+  return changeMetadata(store, file, (inputs, isOwn) => {
+    const state = metadataIn(inputs);
+    const isIn = (states: readonly Supplied[], field: Field): boolean =>
+      states.some((each) => each[field] && isDeepStrictEqual(each[field], state.values[field]));
+    const taken: string[] = described.filter((field) => !isOwn(field) && isIn(former, field) && !isIn(kept, field));
+    const values = Object.fromEntries(Object.entries(state.values).filter(([field]) => !taken.includes(field)));
+    return taken.length > 0 ? { kind: 'metadata', at: null, data: { ...state, values } } : null;
+  });
+}
+
 /**
- * A value is taken over only if the file has never had one, so a person can change it or lift a restriction for good.
+ * A value is taken over only if the file has never had one of its own, so a person can change it or lift a restriction for good.
  * The `predecessors` come latest first. Returns what was added.
  */
 export async function takeOverMetadata(
@@ -44,10 +88,10 @@ export async function takeOverMetadata(
     ...each,
     states: statesOf(await readInputs(store, each.meeting.record.file.sha256)),
   }));
-  const missing = (own: readonly Supplied[]): Supplied => {
+  const missing = (own: readonly Supplied[], isOwn: (field: Field) => boolean): Supplied => {
     const fields = described.flatMap((field) => {
       const source = sources.find(({ isReplaced, states }) => isReplaced && states.some((state) => state[field]));
-      const value = own.some((state) => state[field]) ? undefined : source?.states.at(-1)?.[field];
+      const value = own.at(-1)?.[field] || isOwn(field) ? undefined : source?.states.at(-1)?.[field];
       return source && value && (field !== 'date' || printsNoNewDate(target, source.meeting)) ? [[field, value]] : [];
     });
     // Under another name, a file that is said to be open is the public edition of restricted minutes.
@@ -59,11 +103,11 @@ export async function takeOverMetadata(
     return { ...Object.fromEntries(fields), ...(!wasRestricted && restrictionOf(closed?.states.at(-1) ?? {})) };
   };
   let values: Supplied = {};
-  const appended = await appendInput(store, target.record.file.sha256, (inputs) => {
-    values = missing(statesOf(inputs));
+  const isChanged = await changeMetadata(store, target.record.file.sha256, (inputs, isOwn) => {
+    values = missing(statesOf(inputs), isOwn);
     return nextInput(inputs, { fromPath: {}, values });
   });
-  return appended && values;
+  return isChanged ? values : null;
 }
 
 function printsNoNewDate({ record, text }: Meeting, source: Meeting): boolean {

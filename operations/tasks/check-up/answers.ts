@@ -11,13 +11,18 @@ import { defineTask } from '../task.ts';
 
 /** Settles a doubt of the check-up, and returns the edits, dates and kind that were saved for it. */
 export const settleDoubt = defineTask({
-  input: z.strictObject({ id: z.string(), answer: z.string().optional(), author: z.string().optional() }),
-  async run({ store, catalogue, rebuilder, protectAll }, { id, answer, author }) {
+  input: z.strictObject({
+    id: z.string(),
+    answer: z.string().optional(),
+    document: z.string().optional(),
+    author: z.string().optional(),
+  }),
+  async run({ store, catalogue, rebuilder, protectAll }, { id, answer, document, author }) {
     const settlement =
       (await catalogue.read(false, (db) => payeeSettlement(db, id))) ??
       (await catalogue.read(
         false,
-        portable(settlementOf, await catalogue.read(false, portable(findDoubt, id)), answer),
+        portable(settlementOf, await catalogue.read(false, portable(findDoubt, id)), answer, document),
       ));
     const undo = await saveSettlement(settlement, { store, rebuilder, author: localAuthor(author) });
     await catalogue.linksEdited();
@@ -29,10 +34,11 @@ export const settleDoubt = defineTask({
 /** Takes back an answer to a doubt of the check-up, or its dismissal. */
 export const undoAnswer = defineTask({
   input: undo.extend({ author: z.string().optional() }),
-  async run({ store, catalogue, rebuilder }, { author, dismissed, ...saved }) {
+  async run({ store, catalogue, rebuilder, protectAll }, { author, dismissed, ...saved }) {
     const ids = dismissed ? await catalogue.read(false, (db) => dismissalsOf(db, dismissed)) : [];
     for (const id of ids) await undoDismissal(store, id);
     await undoSettlement(saved, { store, rebuilder, author: localAuthor(author) });
     await catalogue.linksEdited();
+    if (saved.edits?.some(({ subject }) => subject === 'copy')) await protectAll(null);
   },
 });

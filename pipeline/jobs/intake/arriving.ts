@@ -57,9 +57,10 @@ export async function noteArrival(
   return true;
 }
 
-/** Unknown for a stream, an object in a bucket and an entry of a ZIP file. */
+/** Unknown for an object in a bucket and an entry of a ZIP file. */
 async function savedAt(file: InputFile): Promise<string | undefined> {
-  if ('open' in file || file.entry) return undefined;
+  if ('open' in file) return file.saved;
+  if (file.entry) return undefined;
   const time = file.isFromElsewhere
     ? new Date(file.modified ?? '')
     : (await stat(file.file ?? file.path).catch(() => null))?.mtime;

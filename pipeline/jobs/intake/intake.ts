@@ -83,8 +83,8 @@ export interface Intake {
   accept(file: InputFile, options: AcceptOptions): Promise<Receipt>;
   /** While it is set, each accepted file also gets a job for the language model. */
   modelJobs?: ModelJobs | undefined;
-  /** Returns the id of a new batch. */
-  openBatch(): Promise<string>;
+  /** Returns the id of a new batch. It is one delivery with the batch that it `continues`. */
+  openBatch(continues?: string): Promise<string>;
   closeBatch(batch: string): Promise<void>;
   /** Null for an unknown document. */
   status(id: string): Promise<DocumentStatus | null>;

@@ -31,6 +31,13 @@ export const returnHold = (): NewInput =>
 
 export const carriedKey = (subject: string, time: string): string => `${carriedPrefix}${subject}@${time}`;
 
+/** Undoes what a meeting has taken over from a document that has turned out to be another meeting. */
+export const takingBack = (at: NewInput['at'], number: number): NewInput =>
+  addedCorrection(at, { changes: [{ op: 'undo', number }], inherited: { key: `parted:${number}` } });
+
+export const isTakenBack = ({ number }: { readonly number: number }, by: Pick<Correction, 'inherited'>): boolean =>
+  by.inherited?.key === `parted:${number}`;
+
 const entryPrefix = 'entry:';
 
 /** Of the correction that closes an entry of an agenda, or withholds all of it, because its minutes close some business. */

@@ -15,6 +15,8 @@ const mostParts = 5;
 export const keys = {
   original: (id: string) => `originals/${id}.pdf`,
   sourcePath: (id: string) => `sources/${id}/path.json`,
+  /** The common prefix of empty objects, which end in the numbers of the metadata inputs that no person gave. */
+  automaticMetadata: (id: string) => `sources/${id}/automatic.`,
   /** The common prefix of a file's further names. */
   otherNames: (id: string) => `names/${id}/`,
   /** The common prefix of the next three. */

@@ -123,7 +123,7 @@ export const runEvent = z.discriminatedUnion('event', [
 ]);
 export type RunEvent = z.infer<typeof runEvent>;
 
-type WithoutTime<Event> = Event extends unknown ? Omit<Event, 'time'> : never;
+type WithoutTime<Event> = Event extends unknown ? Omit<Event, 'time'> & { readonly time?: string } : never;
 
 /** As in `Arrival`. */
 export interface RunStart {

@@ -9,6 +9,8 @@ export interface Version {
   /** A word that only this version has. */
   readonly mark: string;
   readonly hasName: boolean;
+  /** The day that it prints, in milliseconds. */
+  readonly time: number;
   /** For each address that no longer has it: whether the body's next meeting has got it. */
   readonly left: Map<string, boolean>;
   isWaiting: boolean;

@@ -1,6 +1,7 @@
 // Through any sequence of a council's and an archivist's steps, each followed by `update`: no public output has a word that
 // the council no longer shows and nobody approved, unless its address went to the body's next meeting. Also, nothing
-// hidden comes back, nothing open is missing, each meeting counts once, and addresses stay.
+// hidden comes back, nothing open is missing, each meeting counts once whatever date it prints, addresses
+// stay, and an edit that is undone leaves nothing.
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
@@ -22,7 +23,12 @@ const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, in
 const maxSteps = 36;
 
 const counted = `SELECT m.id, a.payee = 'Ashby Ltd' AS fixed FROM meetings m JOIN items i ON i.meeting = m.id
-  JOIN decisions d ON d.item = i.id JOIN amounts a ON a.decision = d.id WHERE m.preferred ORDER BY m.date`;
+  JOIN decisions d ON d.item = i.id JOIN amounts a ON a.decision = d.id WHERE m.preferred ORDER BY m.id`;
+const facts = `SELECT m.id, m.date, m.location, m.meeting_key, m.superseded_by, d.review, d.withheld
+  FROM meetings m JOIN documents d USING (id) ORDER BY id`;
+
+const printed = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
+const shifted = (day: string, days: number) => printed.format(Date.parse(`${day} UTC`) + days * 86_400_000);
 
 it.each(seeds)(
   'keeps the promises of an archive over time, with seed %i',
@@ -52,10 +58,13 @@ it.each(seeds)(
     function serve(name: string, version: Version, bytes = version.bytes): void {
       const before = served.get(name);
       const [from, to] = [before, version].map((each) => all.find(({ versions }) => each && versions.includes(each)));
-      const follows = (one?: Meeting, next?: Meeting) =>
-        !!one && !!next && all.indexOf(next) > all.indexOf(one) && !next.wording.committee;
-      const isNext = follows(from, to) && !mistaken.has(name);
-      if (before !== version) mistaken[follows(to, from) ? 'add' : 'delete'](name);
+      const isOfBody = (one?: Meeting, next?: Meeting) =>
+        !!one && !!next && one !== next && one.wording.committee === next.wording.committee;
+      const [isLater, isEarlier] = [version.time > (before?.time ?? 0), version.time < (before?.time ?? 0)];
+      // New minutes at an address without a date are the next meeting, whatever date they print.
+      const isNew = version.mark > (before?.mark ?? '') && !all.some(({ month }) => name.startsWith(month));
+      const isNext = isOfBody(from, to) && (isLater || isNew) && !mistaken.has(name);
+      if (before !== version) mistaken[isOfBody(from, to) && isEarlier ? 'add' : 'delete'](name);
       const order = [...given.getOrInsert(name, new Set()).add(version)];
       before?.left.set(name, isNext && order.indexOf(version) > order.indexOf(before));
       version.left.delete(name);
@@ -76,7 +85,8 @@ it.each(seeds)(
       meeting.wording = { ...meeting.wording, remark: `The clerk has written about ${mark}.`, ...change };
       for (const version of meeting.versions) version.isDisplaced = false;
       const state = { hasName: !meeting.isAnonymous, left: new Map(), isWaiting: isRestricted };
-      meeting.versions.push({ ...(await pdfOf(meeting.wording)), mark, ...state });
+      const time = Date.parse(`${meeting.wording.day} UTC`);
+      meeting.versions.push({ ...(await pdfOf(meeting.wording)), mark, time, ...state });
       serve(meeting.name, last(meeting));
     }
     const hasOthers = (meeting: Meeting) => !meeting.isRemoved && served.size > namesOf(meeting).length;
@@ -87,7 +97,10 @@ it.each(seeds)(
     const steps: Record<string, [() => Meeting[], (meeting: Meeting) => unknown]> = {
       deliver: [() => all.filter(({ versions }) => versions.length === 0), deliver],
       amend: [delivered, (meeting) => deliver(meeting)],
-      redate: [stored, (meeting) => deliver(meeting, { day: `${chance.int(8, 12)} ${meeting.month} 2024` })],
+      redate: [
+        stored,
+        (meeting) => deliver(meeting, { day: shifted(`10 ${meeting.month} 2024`, chance.int(-365, 365)) }),
+      ],
       sign: [
         () => delivered().filter(({ wording }) => wording.kind === 'Draft minutes'),
         (meeting) => {
@@ -221,11 +234,35 @@ it.each(seeds)(
       ],
     };
 
+    /** Corrects a meeting, joins it with another by mistake, and undoes both. */
+    async function editAndUndo(): Promise<void> {
+      const open = stored().filter((each) => isPublic(each) && !last(each).isKept && !each.wording.committee);
+      const [one, other] = (done.length % 2 ? open : open.reverse()).map((each) => last(each).id);
+      if (!one || !other) return;
+      const state = async () => {
+        const rows = await archive.query(facts);
+        return rows.map((row) => (row.superseded_by ? [row.id, row.superseded_by] : row));
+      };
+      const before = await state();
+      await archive.correct(one, [{ op: 'set', fact: 'location', values: { value: 'The Old Forge' } }]);
+      const corrected = await state();
+      await must('versions', 'order', one, other, '--yes');
+      expect(await archive.query(`SELECT location FROM meetings WHERE id = '${other}'`)).toEqual([
+        { location: 'The Old Forge' },
+      ]);
+      await must('versions', 'take-out', one);
+      expect(await state()).toEqual(corrected);
+      await archive.correct(one, [{ op: 'undo' }]);
+      expect(await state()).toEqual(before);
+    }
+
     async function check(): Promise<void> {
       for (const meeting of delivered()) follow(meeting, served);
       expect((await update()).states).toMatch(/^\w+ (?:updated|unchanged) (?:updated|unchanged)$/);
       expect((await archive.query(counted)).flatMap(Object.values)).toEqual(
-        stored().flatMap((each) => [last(each).id, Number(!!each.isCorrected)]),
+        stored()
+          .sort((one, other) => (last(one).id < last(other).id ? -1 : 1))
+          .flatMap((each) => [last(each).id, Number(!!each.isCorrected)]),
       );
       const index = JSON.stringify(await indexContent('meilisearch', engine.url, 'minutebook-items'));
       const outputs = Object.entries({ website: everyText(at('site')), index });
@@ -270,6 +307,7 @@ it.each(seeds)(
         );
         untried.delete(name);
         done.push(`${name} ${meeting.month} in ${meeting.name}`);
+        if (done.length % 7 === 1) await editAndUndo();
         await take(meeting);
         await check();
       }

@@ -71,6 +71,35 @@ it('withdraws a wrong upload, but not the meeting whose address the next one get
   expect(shows('Quennell', 'Moors', 'Quill', 'Marsh', 'Birch')).toEqual(['Quill', 'Marsh', 'Birch']);
 });
 
+it.each(['14 January 2024', '10 December 2024', 'a wet evening'])(
+  'keeps the meeting before minutes of %s at a reused address, and asks about their date',
+  async (day) => {
+    const { must, put, shows, update } = await published({
+      latest: december,
+      c: { day: '5 March 2023', resident: 'Ada Moors', subject: 'clock', sum: 9 },
+    });
+    const misdated = { ...january, day, sum: 70, closed: '9.15 pm' };
+    await put('latest', misdated);
+    expect([(await update()).problems, shows('Quill', 'Marsh')]).toEqual([[], ['Quill', 'Marsh']]);
+    const { doubts } = JSON.parse(await must('check-up', '--all', '--json'));
+    const { id } = await pdfOf(misdated);
+    expect(doubts).toContainEqual(
+      expect.objectContaining({ action: 'date', documents: expect.arrayContaining([expect.objectContaining({ id })]) }),
+    );
+    await put('latest', february);
+    expect([(await update()).problems, shows('Quill', 'Marsh', 'Birch')]).toEqual([[], ['Quill', 'Marsh', 'Birch']]);
+  },
+);
+
+it('gives a lost link as the latest news, without the delivery before it', async () => {
+  const { council, must, update } = await published({ a: december, b: january, c: february });
+  council.unlink('2025/a.pdf');
+  for (let count = 0; count < 3; count++) {
+    await update();
+    expect(JSON.parse(await must('news', '--json'))).toMatchObject({ meetings: { total: 0 }, vanished: { total: 1 } });
+  }
+});
+
 it('withdraws earlier minutes of the same body when the right file is put back over them', async () => {
   const { put, shows, update } = await published({ latest: january, c: february });
   for (const wording of [december, january]) {

@@ -3,14 +3,18 @@ import type { Command } from 'commander';
 import pc from 'picocolors';
 import { runEdit, runTask } from '#apps/cli/archive.ts';
 import { addCatalogueOptions } from '#apps/cli/catalogue-access.ts';
+import { confirm } from '#apps/cli/confirm.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { lostItemsText } from '#apps/cli/intake/replacements.ts';
 import { settingsOf } from '#apps/cli/settings.ts';
 import { counted, oneLine, print, printJson } from '#apps/cli/terminal.ts';
 import { lostCorrectionText } from '#apps/cli/views/news-view.ts';
 import { shownDigits } from '#apps/cli/views/report-view.ts';
+import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { MeetingVersions, VersionRequest } from '#schemas/versions.ts';
 import { withStore } from './editing.ts';
+
+const yesOption = ['--yes', 'join meetings with different business without asking'] as const;
 
 export function addVersions(program: Command): void {
   const command = program
@@ -24,11 +28,13 @@ export function addVersions(program: Command): void {
     .action(async (id: string, _: object, self: Command) => show(await runTask(self, 'versions', { id }), self));
   withStore(command.command('order <id...>'))
     .description('put documents at the end of one list, so that the last of them counts')
-    .action((ids: string[], _: object, self: Command) => edit({ action: 'order', ids }, self));
+    .option(...yesOption)
+    .action((ids: string[], _: object, self: Command) => join('order', ids, self));
   withStore(command.command('join <id> <other>'))
     .description('make two meetings one, or undo take-out')
+    .option(...yesOption)
     .action(async (id: string, other: string, _: object, self: Command) => {
-      await edit({ action: 'join', ids: [id, other] }, self);
+      await join('join', [id, other], self);
       if (!settingsOf(self).json)
         print(`Only the last is counted and published now. Undo: minutebook versions take-out ${oneLine(id)}`);
     });
@@ -50,6 +56,18 @@ export function addVersions(program: Command): void {
 
 const edit = async (request: VersionRequest, command: Command): Promise<void> =>
   show(await runEdit(command, 'editVersions', request), command);
+
+async function join(action: 'order' | 'join', ids: string[], command: Command): Promise<void> {
+  await edit({ action, ids, confirmed: command.opts<{ yes?: true }>().yes }, command).catch(async (error: unknown) => {
+    const mayAsk = process.stdin.isTTY && error instanceof MinutebookError && error.code === 'conflict';
+    if (
+      !mayAsk ||
+      !(await confirm(oneLine(error.message, 400), 'Join them, so that only one is counted and published?'))
+    )
+      throw error;
+    await edit({ action, ids, confirmed: true }, command);
+  });
+}
 
 function show(result: MeetingVersions, command: Command): void {
   if (settingsOf(command).json) printJson(result);

@@ -1,10 +1,10 @@
 // `minutebook remove`: erases documents and everything derived from them.
 
-import { createInterface } from 'node:readline/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { runTask } from '#apps/cli/archive.ts';
 import { catalogueOption } from '#apps/cli/catalogue-access.ts';
+import { confirm } from '#apps/cli/confirm.ts';
 import { addExamples } from '#apps/cli/examples.ts';
 import { warnOfVersion } from '#apps/cli/intake/other-versions.ts';
 import { storeOption } from '#apps/cli/options.ts';
@@ -61,7 +61,8 @@ async function remove(ids: string[], options: RemoveOptions, command: Command): 
         for (const version of otherVersions) warnOfVersion(version, 'removed');
         listing = files.map((plan) => planText(plan, options)).join('\n');
         asks = !dryRun && !yes && files.length > 0 && process.stdin.isTTY;
-        if (asks && !(await confirm(listing))) throw new MinutebookError('bad_args', 'Cancelled. Nothing was removed.');
+        if (asks && !(await confirm(listing, 'Erase all of this permanently?')))
+          throw new MinutebookError('bad_args', 'Cancelled. Nothing was removed.');
         return asks;
       },
     },
@@ -83,11 +84,4 @@ function planText({ file, name, documents, objects, profiles }: RemovalPlan, { k
     `${pc.cyan(file.slice(0, shownDigits))}  ${oneLine(name ?? '', 300)}  ${contents}`,
     ...profiles.map((profile) => `  profile ${oneLine(profile.name)} was learned from it: ${fate}`),
   ].join('\n');
-}
-
-async function confirm(listing: string): Promise<boolean> {
-  notice(listing);
-  using terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const answer = await terminal.question('Erase all of this permanently? [y/N] ').catch(() => 'no');
-  return /^y(?:es)?$/i.test(answer.trim());
 }

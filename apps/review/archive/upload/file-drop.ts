@@ -1,16 +1,19 @@
 // Accepts files and folders that are dropped anywhere in the window.
 import { useEffect, useState } from 'react';
+import type { Delivery } from './requests.ts';
 
 const systemFile = /^(?:\.|thumbs\.db$|desktop\.ini$)/i;
+
+const renamed = (file: File, name: string): File => new File([file], name, { lastModified: file.lastModified });
 
 /** Names the files of a folder picker by their paths, like those of a dropped folder. */
 export const pickedFiles = (files: Iterable<File>): File[] =>
   [...files]
     .filter((file) => !file.webkitRelativePath.split('/').some((name) => systemFile.test(name)))
-    .map((file) => new File([file], file.webkitRelativePath || file.name));
+    .map((file) => renamed(file, file.webkitRelativePath || file.name));
 
 /** True while files are dragged over the window. */
-export function useFileDrop(onFiles: (files: readonly File[]) => void): boolean {
+export function useFileDrop(onFiles: (files: readonly File[], delivery: Delivery) => void): boolean {
   const [depth, setDepth] = useState(0);
   useEffect(() => {
     const onDrag = (event: DragEvent): void => {
@@ -22,12 +25,13 @@ export function useFileDrop(onFiles: (files: readonly File[]) => void): boolean 
       if (event.type !== 'drop') return;
       setDepth(0);
       const loose: File[] = [];
+      const delivery: Delivery = {};
       for (const item of event.dataTransfer.items) {
         const [entry, file] = [item.webkitGetAsEntry(), item.getAsFile()];
-        if (entry?.isDirectory) void filesIn(entry).then(onFiles);
+        if (entry?.isDirectory) void filesIn(entry).then((files) => onFiles(files, delivery));
         else if (file) loose.push(file);
       }
-      onFiles(loose);
+      onFiles(loose, delivery);
     };
     const unmounted = new AbortController();
     for (const type of ['dragenter', 'dragover', 'dragleave', 'drop'] as const)
@@ -43,7 +47,7 @@ async function filesIn(entry: FileSystemEntry): Promise<File[]> {
     if (entry.isFile) {
       const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
       // The server stores the relative path with the document.
-      return [new File([file], entry.fullPath.slice(1))];
+      return [renamed(file, entry.fullPath.slice(1))];
     }
     const reader = (entry as FileSystemDirectoryEntry).createReader();
     const files: File[][] = [];

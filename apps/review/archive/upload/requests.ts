@@ -9,8 +9,15 @@ import {
 } from '#pipeline/readers/formats/transcriptions/detect.ts';
 import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 
+/** Shared by the files that were chosen or dropped together. */
+export interface Delivery {
+  /** Of the first upload that the server took. */
+  batch?: Promise<string | undefined>;
+}
+
 /** As the options of `import`. */
 export interface UploadOptions {
+  readonly delivery?: Delivery;
   readonly textFiles: boolean;
   readonly joinPages: boolean;
   readonly answer?: PublicationAnswer | undefined;

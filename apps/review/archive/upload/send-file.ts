@@ -12,15 +12,28 @@ type Sent = z.infer<typeof uploadResponse> | { readonly problem: ProblemDetails;
 /** Statuses that say the file itself is at fault. */
 const permanent = [400, 413, 415, 422];
 
-export function sendFile(
+/** The other files of a delivery wait until the server has taken the first, and continue its batch. */
+export async function sendFile(request: UploadRequest, onProgress: (ratio: number) => void): Promise<Sent> {
+  const { delivery = {} } = request;
+  const [before, own] = [delivery.batch, Promise.withResolvers<string | undefined>()];
+  delivery.batch = own.promise;
+  const batch = await before;
+  const sent = post(request, batch, onProgress);
+  own.resolve(batch ?? sent.then((result) => ('batch' in result ? result.batch : undefined)));
+  return sent;
+}
+
+function post(
   { file, textFiles, joinPages, answer }: UploadRequest,
+  batch: string | undefined,
   onProgress: (ratio: number) => void,
 ): Promise<Sent> {
   const form = new FormData();
   form.append('files', file, file.name);
   const request = new XMLHttpRequest();
   const answers = `alreadyPublic=${answer === 'already-public'}&needsApproval=${answer === 'needs-approval'}&byWording=${answer === 'by-wording'}`;
-  request.open('POST', `/v1/documents?textFiles=${textFiles}&joinPages=${joinPages}&${answers}`);
+  const order = `modified=${new Date(file.lastModified).toISOString()}${batch ? `&continues=${batch}` : ''}`;
+  request.open('POST', `/v1/documents?textFiles=${textFiles}&joinPages=${joinPages}&${answers}&${order}`);
   request.setRequestHeader(appHeader, '1');
   request.responseType = 'json';
   request.upload.onprogress = ({ loaded, total }) => onProgress(loaded / (total || 1));

@@ -11,7 +11,7 @@ import { extensions } from '#pipeline/readers/formats/file-kind.ts';
 import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import { pickedFiles, useFileDrop } from './file-drop.ts';
 import { messages } from './messages.ts';
-import { isSheet } from './requests.ts';
+import { type Delivery, isSheet } from './requests.ts';
 import { uploadFiles } from './upload-queue.ts';
 
 const accepted = `.${Object.values(extensions).flat().join(',.')},.csv,.tsv,.xlsx`;
@@ -32,13 +32,13 @@ export function UploadForm({ onlyDrop = false }: { readonly onlyDrop?: boolean }
   }, []);
   const canReview = useCan('review');
   const upload = useCallback(
-    (files: readonly File[]) => {
+    (files: readonly File[], delivery: Delivery = {}) => {
       // A spreadsheet within a folder is more often an attachment than a finding aid.
       const aid = files.find(({ name }) => canReview && !sheet && isSheet(name) && !name.includes('/'));
       if (aid) setSheet(aid);
       uploadFiles(
         files.filter((file) => file !== aid),
-        { ...options, answer },
+        { ...options, answer, delivery },
       );
       // The next delivery has its own answer.
       setAnswer(undefined);

@@ -86,11 +86,12 @@ export function uploadFiles(files: readonly File[], options: UploadOptions): voi
 export function includeTexts(): void {
   const requests = new Set(uploads.flatMap(({ textRequest }) => textRequest ?? []));
   publish(uploads.filter(({ textRequest }) => !textRequest));
-  for (const group of Map.groupBy(requests, ({ joinPages, answer }) => `${joinPages} ${answer}`).values())
-    uploadFiles(
-      group.map(({ file }) => file),
-      { textFiles: true, joinPages: group[0]?.joinPages ?? false, answer: group[0]?.answer },
-    );
+  for (const group of Map.groupBy(requests, ({ delivery }) => delivery).values())
+    if (group[0])
+      uploadFiles(
+        group.map(({ file }) => file),
+        { ...group[0], textFiles: true },
+      );
 }
 
 /** For a file that is never imported, and has advice of its own. */

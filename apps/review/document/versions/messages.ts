@@ -16,6 +16,12 @@ export const versionMessages = defineMessages({
     rejoin: 'It is the same meeting',
     joinOther: 'Join with another meeting…',
     join: 'Join',
+    otherBusiness: 'These meetings have different business',
+    otherBusinessHelp:
+      'If you join them, only one is counted and published, and it takes over the corrections of the other.',
+    keepApart: 'Keep them apart',
+    joinAnyway: 'Join them anyway',
+    correctedTo: 'was corrected to:',
     unordered: 'These versions came together, and nothing tells which is the last. None is public until you choose.',
     lostItems: (now: number, before: number) =>
       `This version has ${now} of the ${before} items of the one before it. Only this one is counted and published.`,
@@ -40,6 +46,11 @@ export const versionMessages = defineMessages({
     rejoin: 'Det er det samme møde',
     joinOther: 'Slå sammen med et andet møde…',
     join: 'Slå sammen',
+    otherBusiness: 'Møderne behandler forskellige sager',
+    otherBusinessHelp: 'Slår du dem sammen, tælles og udgives kun det ene, og det overtager rettelserne fra det andet.',
+    keepApart: 'Hold dem adskilt',
+    joinAnyway: 'Slå dem sammen alligevel',
+    correctedTo: 'var rettet til:',
     unordered: 'Udgaverne kom samtidig, og intet viser, hvilken der er den sidste. Ingen er offentlig, før du vælger.',
     lostItems: (now, before) =>
       `Denne udgave har ${now} af de ${before} punkter i den forrige. Kun denne tælles og udgives.`,

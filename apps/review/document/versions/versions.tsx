@@ -2,7 +2,7 @@
 import { type UseMutationResult, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
-import { api } from '#apps/review/frame/api.ts';
+import { ApiError, api } from '#apps/review/frame/api.ts';
 import { catalogueQuery } from '#apps/review/frame/catalogue.ts';
 import { useFormat } from '#apps/review/frame/format.ts';
 import { useMessages } from '#apps/review/frame/language.tsx';
@@ -10,12 +10,13 @@ import { links } from '#apps/review/frame/links.ts';
 import { useCan } from '#apps/review/frame/session.ts';
 import { Badge } from '#apps/review/ui/badge.tsx';
 import { Button } from '#apps/review/ui/button.tsx';
-import { Failure } from '#apps/review/ui/failure.tsx';
+import { Dialog } from '#apps/review/ui/dialog.tsx';
+import { Failure, useShown } from '#apps/review/ui/failure.tsx';
 import { isPaperKind } from '#schemas/papers.ts';
 import type { MeetingVersions, VersionRequest } from '#schemas/versions.ts';
-import { factMessages } from '../messages/facts.ts';
 import { ChoiceDialog } from '../papers/link-controls.tsx';
 import { useWorkspace } from '../workspace.ts';
+import { LostCorrectionText } from './lost-correction.tsx';
 import { versionMessages } from './messages.ts';
 
 const url = '/v1/versions';
@@ -69,7 +70,6 @@ function Action({ change, request, children }: ActionProps): ReactNode {
 
 export function VersionNotices(): ReactNode {
   const [t, change, found] = [useMessages(versionMessages), useChange(), useVersions(useWorkspace().record.id)];
-  const subjects: Readonly<Record<string, string>> = { ...useMessages(factMessages).kinds, ...t.subjects };
   const [previous, last] = found?.versions.slice(-2) ?? [];
   if (!found || !previous || !last) return null;
   const { id, lostItems, lostCorrections } = found;
@@ -116,12 +116,10 @@ export function VersionNotices(): ReactNode {
           <summary>{t.lost(lostCorrections.length)}</summary>
           <p>{t.lostHelp}</p>
           <ul className="plain-list">
-            {lostCorrections.map(({ key, document, subject, quote, values }) => (
-              <li key={key}>
-                <Link href={links.document(document)}>{subjects[subject] ?? t.correction}</Link>{' '}
-                {quote && <q>{quote}</q>}
-                {values.length > 0 && ` → ${values.join(', ')}`}{' '}
-                <Action change={change} request={{ action: 'dismiss', id, keys: [key] }}>
+            {lostCorrections.map((lost) => (
+              <li key={lost.key}>
+                <LostCorrectionText lost={lost} />{' '}
+                <Action change={change} request={{ action: 'dismiss', id, keys: [lost.key] }}>
                   {t.dismiss}
                 </Action>
               </li>
@@ -189,7 +187,27 @@ export function VersionList(): ReactNode {
           onClose={() => setChoosing(false)}
         />
       )}
-      <Failure error={change.error} />
+      <JoinFailure change={change} />
     </section>
+  );
+}
+
+/** The server refuses to join meetings with different business until the user has confirmed it. */
+function JoinFailure({ change }: Pick<ActionProps, 'change'>): ReactNode {
+  const t = useMessages(versionMessages);
+  const { error, variables } = change;
+  useShown(error);
+  if (variables?.action !== 'join' || variables.confirmed || !(error instanceof ApiError && error.code === 'conflict'))
+    return <Failure error={error} />;
+  return (
+    <Dialog title={t.otherBusiness} onClose={change.reset}>
+      <p>{t.otherBusinessHelp}</p>
+      <div className="row">
+        <Button variant="primary" onClick={change.reset}>
+          {t.keepApart}
+        </Button>
+        <Button onClick={() => change.mutate({ ...variables, confirmed: true })}>{t.joinAnyway}</Button>
+      </div>
+    </Dialog>
   );
 }

@@ -15,6 +15,8 @@ import { withText } from './text-files.ts';
 export interface StreamedFile extends NamedFile {
   /** It is read like a file that `import` is given by name. Otherwise it has to be a PDF or a scan. */
   readonly mayBeText?: boolean;
+  /** When it was last changed where it comes from. ISO 8601. */
+  readonly saved?: string | undefined;
   open(): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
 }
 
