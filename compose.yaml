@@ -38,7 +38,7 @@ x-services: &services
 
 services:
   redis:
-    image: valkey/valkey:8.1.11-alpine
+    image: valkey/valkey:9.1.5-alpine
     restart: unless-stopped
     # Jobs are never evicted (noeviction), and survive a restart (append-only file, at most a second is lost; a sweep
     # finds the rest). The image's entrypoint gives /data to the user valkey and drops root, but only for a command
@@ -65,7 +65,7 @@ services:
       retries: 10
 
   s3:
-    image: ghcr.io/versity/versitygw:v1.8.0
+    image: ghcr.io/versity/versitygw:v1.12.0
     restart: unless-stopped
     command: ["--port", ":7070", "--health", "/health", "--keep-alive", "--quiet", posix, /data]
     environment:

@@ -145,7 +145,18 @@ export const lanes: Readonly<Record<string, Level>> = {
     ],
   },
   exports: {
-    needs: ['chromium', 'meilisearch', 'minio', 'opensearch', 'poppler', 'redis', 'tesseract', 'validators', 'verapdf'],
+    needs: [
+      'chromium',
+      'meilisearch',
+      'minio',
+      'opensearch',
+      'poppler',
+      'redis',
+      'tesseract',
+      'validators',
+      'verapdf',
+      'versity',
+    ],
     tests: ['operations/updates/*', 'operations/version-order', 'exports/dataset/*', 'exports/push/*', 'exports/**'],
     sources: [
       '{apps/cli/commands/export,catalogue,exports,operations/tasks/output,operations/tasks/updates,operations/updates,pipeline/public,schemas}/**',

@@ -25,7 +25,7 @@ const installCommands = {
   meilisearch: 'micromamba install -c conda-forge meilisearch=1.5.1',
   minio: 'micromamba install -c conda-forge minio-server=2025.01',
   weed: 'micromamba install -c conda-forge seaweedfs=4.18',
-  versitygw: 'go install github.com/versity/versitygw/cmd/versitygw@v1.8.0',
+  versitygw: 'go install github.com/versity/versitygw/cmd/versitygw@v1.12.0',
   opensearch: 'micromamba install -c conda-forge opensearch=3.5.0',
 };
 

@@ -105,6 +105,11 @@ describe('compose.yaml', () => {
     expect(compose.services.s3?.image).toBe(`ghcr.io/versity/versitygw:${tested}`);
   });
 
+  it('uses the release line of Valkey that the tests run', () => {
+    const tested = /valkey-server=(\d+\.\d+)/.exec(read('.ci/servers'))?.[1];
+    expect(compose.services.redis?.image).toContain(`valkey/valkey:${tested}.`);
+  });
+
   it('starts Valkey through the entrypoint that drops root', () => {
     expect(compose.services.redis?.command.at(-1)).toMatch(/^exec docker-entrypoint\.sh valkey-server /);
   });

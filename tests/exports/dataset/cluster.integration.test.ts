@@ -139,11 +139,23 @@ it('follows uploads, a mask and a removal within a minute, also after the server
   await settled(23, (text) => expect(text).not.toMatch(/Hester|Quill|Ivo|Marsh|£123/));
 });
 
-it("runs the README's first example", async () => {
+it('keeps the log of a server that scripts/cluster cannot start, and no data', async () => {
+  const folder = fs.mkdtempSync(path.join(scratchFolder(), 'failing-'));
+  fs.writeFileSync(path.join(folder, 'versitygw'), '#!/bin/sh\necho No room. >&2; exit 1\n', { mode: 0o755 });
+  const env = { ...process.env, TMPDIR: folder, PATH: folder + path.delimiter + process.env.PATH };
+  const { code, stderr } = await promisify(execFile)(path.join(root, 'scripts/cluster'), { env }).catch(
+    (error) => error,
+  );
+  const log = /look at (.+\.log)/.exec(stderr)?.[1] ?? '';
+  expect([code, fs.readFileSync(log, 'utf8')]).toEqual([1, 'No room.\n']);
+  expect(fs.readdirSync(path.dirname(log))).toEqual(['redis.log', 's3.log']);
+});
+
+it.each(['versitygw', 'minio'])("runs the README's first example on %s", async (S3_SERVER) => {
   const readme = fs.readFileSync(path.join(root, 'README.md'), 'utf8');
   const [, upload = '', sql = '', shown = ''] =
     /^(curl .+)\n.*\nduckdb -csv -c "\$S3; (.+)"\n```\s+```text\n([^`]+)```/m.exec(readme) ?? [];
-  const env = { ...process.env, XDG_CACHE_HOME: scratchFolder(), OCR: 'never' };
+  const env = { ...process.env, XDG_CACHE_HOME: scratchFolder(), OCR: 'never', S3_SERVER };
   const cluster = spawn(path.join(root, 'scripts/cluster'), { env, stdio: ['ignore', 'pipe', 'inherit'] });
   onTestFinished(async () => void (cluster.kill() && (await once(cluster, 'exit'))));
   let printed = '';

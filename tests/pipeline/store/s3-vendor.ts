@@ -114,6 +114,27 @@ export function testVendor(vendor: S3Vendor): void {
       for (let round = 0; round < 20; round++) await expect(probeConcurrentWrites(store)).resolves.toBeUndefined();
     });
 
+  // Version 1.8 could remove a folder with its last object while another was put there, and refuse or lose that one.
+  if (vendor === 'versity')
+    it('keeps an object that is written while its neighbour is deleted', async () => {
+      await open();
+      const { client } = openRequests(server.service);
+      const lost: string[] = [];
+      const race = async (folder: string): Promise<void> => {
+        await client.putObject('minutes', `${folder}/0`, '{}');
+        for (let round = 1; round <= 150; round++) {
+          const key = `${folder}/${round}`;
+          await Promise.all([
+            client.putObject('minutes', key, '{}'),
+            client.removeObject('minutes', `${folder}/${round - 1}`),
+          ]);
+          await client.statObject('minutes', key).catch(() => lost.push(key));
+        }
+      };
+      await Promise.all(['a', 'b', 'c', 'd'].map((name) => race(`race-${name}/one/two`)));
+      expect(lost).toEqual([]);
+    });
+
   it('lists more than one page of objects, in order', async () => {
     const store = await open();
     const ids = Array.from({ length: 1_050 }, (_, number) => createHash('sha256').update(String(number)).digest('hex'));
