@@ -1,6 +1,7 @@
 // Reads one document from the record repository and converts it to catalogue rows.
 
 import { hash } from 'node:crypto';
+import { asPublished } from '#extractors/privacy/closures/published.ts';
 import { asAnswered, isUncheckedDocument } from '#extractors/privacy/closures/unchecked.ts';
 import { linesOutsideItems } from '#extractors/privacy/publication/outside-lines.ts';
 import type { EntryState } from '#pipeline/public/missing.ts';
@@ -78,12 +79,13 @@ export async function rowsOf(
   // The hash of the full record would let a reader confirm guesses at masked text.
   const sha256 = isPublic ? hash('sha256', JSON.stringify(own)) : loaded.sha256;
   const withheldItems = loaded.record.items.length - record.items.length;
-  const rows = recordRows({ ...record, issues: own.issues }, version, sha256, { withheldItems });
+  const isAlreadyPublic = inputs.answer === 'already-public';
+  const listed = isAlreadyPublic ? asPublished(record) : record;
+  const rows = recordRows({ ...listed, issues: own.issues }, version, sha256, { withheldItems });
   // An issue keeps its position in the record, although a paper leaves out others before it.
   const kept = new Set<unknown>(record.issues);
   const issues = rows.issues.filter(({ position }) => kept.has(own.issues[position - 1]));
-  const published =
-    inputs.answer === 'already-public' && ({ cleared: 1, withheld: await staysWithheld(store, own) } as const);
+  const published = isAlreadyPublic && ({ cleared: 1, withheld: await staysWithheld(store, own) } as const);
   // The public view has no `review`, which quotes masks.
   const documents = rows.documents.map((row) => ({
     ...row,

@@ -16,7 +16,7 @@ export interface Filters extends TypedFilter {
   readonly kind?: string | undefined;
   /** Include drafts and copies that another document supersedes. */
   readonly allVersions?: boolean | undefined;
-  /** Exclude items marked as closed. This masks nothing: public output must come from the public catalogue. */
+  /** Exclude closed items, unless they are already public. This masks nothing, so use the public catalogue. */
   readonly publicOnly?: boolean | undefined;
   /** One of the item's keywords. */
   readonly keyword?: string | undefined;
@@ -49,7 +49,8 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
     db.prepare('SELECT 1 FROM meetings WHERE superseded_by IS NOT NULL LIMIT 1').get()
   )
     add('s.preferred');
-  if (filters.publicOnly === true) add('s.closed = 0');
+  if (filters.publicOnly === true)
+    add("(s.closed = 0 OR s.meeting IN (SELECT id FROM documents WHERE publication_answer = 'already-public'))");
   const outcomes = filters.outcome === undefined ? [] : outcomesFoundBy(filters.outcome);
   const anyOutcome = (test: string): string => `(${outcomes.map(() => test).join(' OR ') || 'true'})`;
   if (outcomes.length > 0) add(anyOutcome("instr(s.outcomes, ' ' || ? || ' ') > 0"), ...outcomes);

@@ -2,6 +2,7 @@
 // After a change, raise `publicRules` in catalogue/version.ts so that public catalogues are rebuilt.
 
 import { closuresOf } from '#extractors/privacy/closures/closures.ts';
+import { asPublished } from '#extractors/privacy/closures/published.ts';
 import { asAnswered, pagesOf, uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
 import { sliceOf } from '#extractors/text/span.ts';
 import { readAnswer } from '#pipeline/store/edits/publication-answers.ts';
@@ -143,7 +144,8 @@ async function readView(
   const text = given ?? (bytes instanceof Uint8Array ? Buffer.from(bytes).toString() : null);
   const isShared = !!record.file.part && inputsOfVersion(version) !== null;
   const quotes = isShared ? await maskedInFile(store, record.file.sha256, isAlreadyPublic) : [];
-  const { record: shown, withheld, hidesNames } = publicView(source, text, { quotes, shared: document.sharedParts });
+  const { record: open, withheld, hidesNames } = publicView(source, text, { quotes, shared: document.sharedParts });
+  const shown = open && isAlreadyPublic ? withClosedMarks(open, record) : open;
   const view = {
     record: shown,
     withheld,
@@ -156,6 +158,12 @@ async function readView(
     ...(isAlreadyPublic && { withoutWording: () => source }),
   };
   return onlyCleared && view.uncleared ? { ...view, record: null, withheld: [], absence: 'not-cleared' } : view;
+}
+
+/** An item that is shown although the minutes call it closed still says so. */
+function withClosedMarks(shown: MinutesRecord, stored: MinutesRecord): MinutesRecord {
+  const closed = new Set(asPublished(stored).items.flatMap((item) => (item.public === false ? item.id : [])));
+  return { ...shown, items: shown.items.map((item) => (closed.has(item.id) ? { ...item, public: false } : item)) };
 }
 
 /** True if `publicView` withholds the whole document. It is much quicker than taking that view. */

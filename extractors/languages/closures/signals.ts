@@ -47,6 +47,8 @@ interface Sentence {
 const closingRemainder = 16;
 /** Maximum characters of a part heading. */
 const headingLength = 120;
+/** Lowercase words before a marker that make it part of a sentence. */
+const proseWords = 2;
 
 /** Null if the sentence says nothing about access. */
 export function signalOf(text: string, language: string, position: Position): Signal | null {
@@ -116,13 +118,15 @@ function markerIn(sentence: Sentence, position: Position): Signal | null {
   const signal = (kind: Signal['kind'], { start }: Span): Signal => ({ kind, bare: isBare(sentence), at: start });
   const setOff = (kind: PhraseKind): Match | undefined =>
     matchesOf(sentence, kind).find((match) => isSetOff(sentence, match));
+  const unlessSpoken = (kind: Signal['kind'], match: Span): Signal =>
+    signal(position !== 'title' && isInProse(sentence, match) ? 'mention' : kind, match);
   const part = partHeadingIn(sentence);
-  if (part) return signal('closed-part', part);
+  if (part) return sentence.folded[part.end] === ')' ? unlessSpoken('closed-part', part) : signal('closed-part', part);
   const item = setOff('itemMarkers');
-  if (item) return signal('item-marker', item);
+  if (item) return unlessSpoken('item-marker', item);
   const marker =
     setOff('markers') ?? matchesOf(sentence, 'ambiguous').find((match) => isUsedAsMarker(sentence, match, position));
-  if (marker) return signal('marker', marker);
+  if (marker) return unlessSpoken('marker', marker);
   const [recess] = matchesOf(sentence, 'recesses');
   if (recess)
     return {
@@ -132,6 +136,12 @@ function markerIn(sentence: Sentence, position: Position): Signal | null {
     };
   const [mention] = matchesOf(sentence, 'mentions', 'markers', 'itemMarkers', 'closedParts');
   return mention ? signal('mention', mention) : null;
+}
+
+/** The sentence runs on at both sides: "The board meets at 4.30 (closed session) and at 5.30." */
+function isInProse({ printed }: Sentence, { start, end }: Span): boolean {
+  const wordsBefore = printed.slice(0, start).match(/ \p{Ll}{2}/gu)?.length ?? 0;
+  return wordsBefore >= proseWords && /^[^\p{L}\d\t:]{1,3}\p{Ll}{2,30} \S/u.test(printed.slice(end));
 }
 
 function partHeadingIn(sentence: Sentence): Match | undefined {

@@ -12,7 +12,7 @@ import { wholeIn } from '#extractors/text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
-import { noteAround } from './other-meeting.ts';
+import { isTimeInVenue, noteAround } from './other-meeting.ts';
 import { isEndInDoubt, resumptionIn } from './session-end.ts';
 import type { ScannedItem, Source } from './source.ts';
 import { taggedSignal } from './tagged-signals.ts';
@@ -99,6 +99,7 @@ function scanHeaderLine(source: Source, line: Span, findings: Findings): void {
       continue;
     }
     if (signal === null || isColumnTitle(sentence, text.slice(line.start, line.end))) continue;
+    if (isTimeInVenue(source, span, listed)) continue;
     if (isOpening(signal)) {
       if (signal.kind !== 'open-marker' || findings.active === null) findings.reopen();
       continue;

@@ -8,6 +8,7 @@ import { closedWordsIn, linesOf, titleWords } from '#extractors/languages/closur
 import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
 import type { Signal } from '#extractors/languages/closures/signals.ts';
 import { perLexicon } from '#extractors/languages/lexicon.ts';
+import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
 import { fold } from '#extractors/text/folding.ts';
 import {
   findPhrases,
@@ -15,9 +16,11 @@ import {
   listMatcher,
   phraseMatcher,
   startsWithPhrase,
+  wholeIn,
 } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { clockTime } from './announcements.ts';
+import { referencedItems } from './item-references.ts';
 import type { Source } from './source.ts';
 
 /** Lines from a meeting's title to its attendance. */
@@ -65,6 +68,17 @@ export function noteAround(source: Source, line: Span, sentence: Span, signal: S
   const isNote =
     isNarrative && isReport(folded, signal, record.language) && namesPrivateMeeting(folded, record.language);
   return title && isNote && note.end > sentence.end ? note : null;
+}
+
+/** "Venue: Town hall. Closed meeting at 4.30 pm" tells visitors when to stay away, and not which items are closed. */
+export function isTimeInVenue({ text, record }: Source, sentence: Span, listed: Signal | null): boolean {
+  const { clocks, labels } = meetingMatchers(lexiconFor(record.language));
+  const folded = fold(sliceOf(text, sentence));
+  if (listed?.kind === 'whole-document' || listed?.kind === 'closing') return false;
+  if (!(clockTime.test(folded) || hasPhrase(clocks, folded)) || referencedItems(folded, record).length > 0)
+    return false;
+  const [row = '', above = ''] = text.slice(0, sentence.end).split('\n').reverse();
+  return (startsWithPhrase(labels, fold(row)) ?? wholeIn(labels, fold(above).replace(/:$/u, '')))?.meaning === 'place';
 }
 
 /** A whole sentence that neither decides to close the meeting nor describes the document. */
