@@ -83,6 +83,12 @@ testFacts([
   ...rows('fr', reader('fr', listed, names), [
     ['Anna Holm, Ida Berg, Otto Falk formant la majorité des membres en exercice.', 'Anna Holm; Ida Berg; Otto Falk'],
   ]),
+  ...rows('initials after a name', reader('en', listed, names), [
+    ['Maud Ferris MF, Owen Tarrant OT, Priya Nandy PN', 'Maud Ferris; Owen Tarrant; Priya Nandy'],
+    ['\nMaud Ferris MF\nOwen John Tarrant OJT\nPriya Nandy', 'Maud Ferris; Owen John Tarrant; Priya Nandy'],
+    ['Maud Ferris MF (Chair), Sine Toftum STO, Priya Nandy', 'Maud Ferris; Sine Toftum; Priya Nandy'],
+    ['Anne Marie ADAM, Lars Erik LIE, Priya NANDY', 'Anne Marie ADAM; Lars Erik LIE; Priya NANDY'],
+  ]),
   ...rows('party and title', reader('da', listed, fieldsOf('name', 'party', 'title')), [
     ['Anna Holm (A), formand, og Bo Ek', 'Anna Holm | A | formand; Bo Ek | - | -'],
     ['\nBorgmester Anna Holm (A)\nBo Ek (V), næstformand', 'Anna Holm | A | Borgmester; Bo Ek | V | næstformand'],

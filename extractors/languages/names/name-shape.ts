@@ -2,6 +2,7 @@
 
 import { hasWord, nonSpaceRuns } from '#extractors/text/characters.ts';
 import { ambiguousGivenNames, invertedParticles, nameParticles, nameSuffixes } from '#extractors/text/international.ts';
+import { liesWithin } from '#extractors/text/similarity.ts';
 import type { Span } from '#extractors/text/span.ts';
 import type { NameWords } from './name-words.ts';
 
@@ -107,4 +108,12 @@ export function areInitialsOf(letters: string, name: string): boolean {
   const [first, ...rest] = letters.toLowerCase();
   const last = names.at(-1)?.[0];
   return names.length > 1 && names[0]?.[0] === first && last !== undefined && rest.includes(last);
+}
+
+/** The initials that end "Maud Ferris MF", if any. Unlike a surname in capitals, their letters come from the name, in order. */
+export function initialsAfter(printed: string): string | null {
+  const [, name = '', letters = ''] = /^(.{0,80}\p{Ll}) (\p{Lu}{2,4})$/u.exec(printed) ?? [];
+  if (!areInitialsOf(letters, name) || nameSuffixes.has(letters.toLowerCase())) return null;
+  const source = letters.length > 3 ? name.replaceAll(/\P{Lu}/gu, '') : name.toUpperCase();
+  return liesWithin([...letters], [...source], Object.is) ? letters : null;
 }

@@ -11,6 +11,7 @@ import { type Draft, draftsOf } from './name-drafts.ts';
 import { withWholeNames } from './name-joins.ts';
 import { piecesIn } from './name-pieces.ts';
 import { readingOf } from './name-readings.ts';
+import { initialsAfter } from './name-shape.ts';
 import { nameWordsOf } from './name-words.ts';
 import type { Reading } from './reading.ts';
 
@@ -143,7 +144,9 @@ function finished(draft: Draft): NameSpan {
   const [surname, given = ''] = bare.split(', ');
   const ordered = isInvertedInitials(given) ? `${given} ${surname}` : bare;
   const clean = stopped ? ordered.slice(0, -1) : ordered;
-  return { name: clean, nameSpan, span: { start, end }, titles, remarks, party, organization, initials };
+  const own = initialsAfter(clean);
+  const named = own ? { name: clean.slice(0, -own.length - 1), initials: own } : { name: clean, initials };
+  return { ...named, nameSpan, span: { start, end }, titles, remarks, party, organization };
 }
 
 /** One person from a surname and the given names in the next cell or after a comma; null if they are not so printed. */
