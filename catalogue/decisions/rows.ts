@@ -8,8 +8,8 @@ import type { Entry } from './entries.ts';
 import { type ListedDecision, type ListedVote, listedDecision } from './schema.ts';
 import type { CountedVote } from './votes.ts';
 
-/** Entry "A" of item 5 is "5.A", while "5.1" and "2024/17" stay as they are. */
-const itemNumber = `iif(length(i.number) <= 4 AND p.number NOT NULL AND instr(i.number, p.number || '.') <> 1
+/** Entry "A" of item 5 is "5.A". A number of several parts, such as "6.3" or "2024/17", is whole under any item. */
+const itemNumber = `iif(length(i.number) <= 4 AND p.number NOT NULL AND i.number NOT GLOB '?*[./-]?*'
   AND NOT (instr(i.number, p.number) = 1 AND i.number GLOB '[0-9]*[^0-9]*'), p.number || '.' || i.number, i.number)`;
 
 /** `o` is the decision's own item, and `i` the one that names its subject. */

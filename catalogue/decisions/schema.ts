@@ -62,7 +62,7 @@ export const listedDecision = z.object({
     z.object({ name: z.string(), document: optionalText.describe('id of its file, if the archive has it') }),
   ),
   item: z.string(),
-  itemNumber: optionalText.describe("as printed, after the parent item's number if it does not repeat that"),
+  itemNumber: optionalText.describe("as printed; a single letter or number follows the parent item's number"),
   title: z.string().describe('of the item'),
   caseNumber: optionalText,
   meeting: z.string().describe('id of the main document of the meeting'),

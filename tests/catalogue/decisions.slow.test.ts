@@ -167,6 +167,18 @@ describe('a row', () => {
   const carried = vote(1, against, { result: 'pass', counts: counts(4, 1), mover: 'Ada Finch' });
   const adopted = decision(1, 'Motion carried.', { outcome: 'adopted', votes: [carried.id] });
 
+  it.each([
+    ['6.14', '6.3', '6.3'],
+    ['6', '6.3', '6.3'],
+    ['7', '6.3', '6.3'],
+    ['6.14', 'b', '6.14.b'],
+    ['6', '3', '6.3'],
+  ])('under item %s, numbered %s, is item %s', async (parent, number, itemNumber) => {
+    const decisions = [decision(2, 'So ordered.', { outcome: 'adopted' })];
+    const part = item(2, 'Licence', { number, parent: 'i1', level: 2, decisions });
+    expect(await rowsOf(item(1, 'Harbour', { number: parent }), part)).toMatchObject([{ itemNumber }]);
+  });
+
   it('of a consent list has the vote on the list, but not its mover', async () => {
     const entry = (number: number, outcome: 'adopted' | 'postponed') =>
       item(number, 'Licence', {
