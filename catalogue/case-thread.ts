@@ -103,7 +103,7 @@ export function stepReader(db: DatabaseSync, by: 'case_id' | 'id' = 'case_id'): 
   const amounts = db.prepare('SELECT value, currency, kind, counted FROM amounts WHERE decision = ? ORDER BY position');
   const ways = wayReader(db);
   return (id) =>
-    items.all(id).map((row) => ({
+    items.all(id).map((row, at, { length }) => ({
       item: String(row.id),
       document: String(row.meeting),
       organization: textOrNull(row.organization),
@@ -131,7 +131,7 @@ export function stepReader(db: DatabaseSync, by: 'case_id' | 'id' = 'case_id'): 
         row.next_item === null
           ? null
           : { item: String(row.next_item), body: textOrNull(row.next_body), date: textOrNull(row.next_date) },
-      open: row.open === 1,
+      open: row.open === 1 && at === length - 1,
       settled: row.next_reason === settledByUser,
       ways: ways(String(row.id)),
     }));

@@ -61,7 +61,8 @@ export function timelineOf(db: DatabaseSync, search: FollowedSearch, organizatio
     const { snippet, title } = (partial ? nearHitOf : hitOf)?.(step.item, false) ?? {};
     const match = [snippet, title].find((each) => each?.highlights.length) ?? null;
     const page = (match === snippet && snippet?.page) || step.page;
-    return { ...step, page, references: step.ways, match, missing: partial?.missing ?? [] };
+    const open = step.open && step.item === items.at(-1);
+    return { ...step, page, open, references: step.ways, match, missing: partial?.missing ?? [] };
   });
   return searchTimeline.parse({ ...search, total: items.length, steps });
 }

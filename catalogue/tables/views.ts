@@ -264,7 +264,9 @@ export const factViews: readonly View[] = [
         WHERE o.item = x.item AND o.position > x.position AND +o.outcome IN ${sqlList(decided)})) AS unconfirmed
       FROM decisions x ${throughItem}
       WHERE x.outcome IN ${sqlList(deferred)} AND i.next_item IS NULL AND i.next_reason IS NOT '${settledByUser}' AND NOT EXISTS
-        (SELECT 1 FROM decisions o WHERE o.item = x.item AND o.position > x.position AND +o.outcome IN ${sqlList(deferred)})`,
+        (SELECT 1 FROM decisions o WHERE o.item = x.item AND o.position > x.position AND +o.outcome IN ${sqlList(deferred)})
+        AND NOT EXISTS (SELECT 1 FROM items o JOIN meetings l ON l.id = o.meeting JOIN documents k ON k.id = l.id
+          WHERE o.case_id = i.case_id AND l.date > m.date AND l.preferred AND ${isHeld('k')})`,
   },
   {
     name: 'case_threads',

@@ -8,9 +8,11 @@ import { matterEditFor } from '#catalogue/links/edits/items.ts';
 import { appendEdit } from '#catalogue/links/edits/repository.ts';
 import { undoEdit } from '#catalogue/links/edits/undo.ts';
 import { readingOf } from '#catalogue/links/readings.ts';
+import { followedSearch } from '#catalogue/news/schema.ts';
+import { timelineOf } from '#catalogue/news/timeline.ts';
 import type { Item, MinutesRecord, Outcome } from '#schemas/record.ts';
 import { catalogueOf, dumped, reading, rowsOf, testFolder, updated } from './archive.ts';
-import { decision, inventedRecord, item, keep, on, section, storeOf } from './invented.ts';
+import { decision, earlier, inventedRecord, item, keep, on, section, storeOf } from './invented.ts';
 
 const meeting = (date: string, items: Item[], body = 'City Council'): MinutesRecord =>
   inventedRecord({ name: `${body} ${date}`, language: 'en', organization: 'City of Alder Falls', body, date, items });
@@ -92,6 +94,28 @@ describe('a postponed matter', () => {
     expect(pendingIn(await catalogueOf(meeting('2024-03-12', [matter(tower, 'postponed')]), joint))).toHaveLength(
       pending,
     );
+  });
+
+  it('is not pending if its case goes on through another item', async () => {
+    const history = [earlier('City Council', '2024-02-12', '1')];
+    const file = await catalogueOf(
+      meeting('2024-02-12', [matter(tower, 'adopted', { number: '1', caseNumber: '24-0112' })]),
+      meeting('2024-03-12', [matter('Scaffolding', 'postponed', { caseNumber: '24-0112' })]),
+      meeting('2024-04-09', [matter(tower, 'adopted', { history })]),
+    );
+    const steps = reading(file, (db) => caseThreads(db, '24-0112'))[0]?.steps;
+    expect(steps?.map(({ open }) => open)).toEqual([false, false, false]);
+    expect(pendingIn(file)).toEqual([]);
+  });
+
+  it('lacks a later mention only at the end of a followed search', async () => {
+    const file = await catalogueOf(
+      meeting('2024-03-12', [matter(tower, 'postponed')]),
+      meeting('2024-04-09', [matter('Antennas on the tower', 'postponed')]),
+    );
+    const search = { id: '0123456789abcdef', name: 'Tower', published: false, query: { q: 'tower' } };
+    const { steps } = reading(file, (db) => timelineOf(db, followedSearch.parse(search)));
+    expect(steps.map(({ open }) => open)).toEqual([false, true]);
   });
 
   it('is shown with the likeliest later item, until a user links or settles it', async () => {

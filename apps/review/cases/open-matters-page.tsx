@@ -91,7 +91,7 @@ function MatterRow({ matter, editor, onLink }: MatterRowProps): ReactNode {
   return (
     <tr>
       <td className="nowrap">{format.date(matter.date)}</td>
-      <td className="open-matter">
+      <td className="open-matter text-cell">
         <div className="row">
           <Link href={links.meeting(item)} data-row>
             {matter.title || '…'}
@@ -132,7 +132,9 @@ function MatterRow({ matter, editor, onLink }: MatterRowProps): ReactNode {
         <TermBadge kind="outcome" value={matter.outcome} />{' '}
         {matter.unconfirmed && <Badge tone="warning">{t.unconfirmed}</Badge>}
       </td>
-      <td className="numeric">{format.number(matter.laterMeetings)}</td>
+      <td className="numeric open-since" data-label={t.since}>
+        {format.number(matter.laterMeetings)}
+      </td>
     </tr>
   );
 }

@@ -77,6 +77,12 @@ it('leads from a typing error to a case, a person and the pending matters', asyn
   const plot = page.getByRole('row').filter({ has: page.getByRole('link', { name: 'Salg af grund på Mosevej' }) });
   await plot.getByText('The likeliest later item is Salg af grund på Engvej').waitFor();
   await plot.getByText('May have come back').waitFor();
+  const wide = page.viewportSize() ?? { width: 1280, height: 800 };
+  await page.setViewportSize({ width: 360, height: 640 });
+  // In a narrow column, its words would break.
+  expect((await page.locator('.open-matter').first().boundingBox())?.width).toBeGreaterThan(260);
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
+  await page.setViewportSize(wide);
   await plot.getByRole('button', { name: 'Mark as settled' }).click();
   await plot.waitFor({ state: 'detached' });
   await shows('The matter is marked as settled.');
