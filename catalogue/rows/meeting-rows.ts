@@ -1,7 +1,9 @@
 // Builds the meeting and attendance rows.
+
 import { confirmerOf, isConfirmed } from '#schemas/confirmation.ts';
 import { isPaperKind } from '#schemas/papers.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
+import { mayBePerson } from '../links/bodies/name-similarity.ts';
 import { partyKey } from '../links/parties.ts';
 import type { AttendanceChangeRow, AttendanceRow, MeetingRow } from '../tables/meetings.ts';
 import { confirmedBy } from './confirmed-by.ts';
@@ -9,12 +11,15 @@ import type { Ids } from './ids.ts';
 import { optionalFlag, placeOf } from './places.ts';
 
 export function meetingRow(record: MinutesRecord, ids: Ids): MeetingRow {
-  const { id, meeting } = record;
+  const { id, meeting, documentKind, supplied } = record;
+  // A report or a letter is headed by its author as often as by the organization.
+  const isRead = !supplied?.organization && meeting.confidence.organization !== 1;
+  const isAuthor = documentKind === 'other' && isRead && mayBePerson(meeting.organization ?? '');
   return {
     id,
     scope: null,
     body_id: null,
-    organization: meeting.organization,
+    organization: isAuthor ? null : meeting.organization,
     body: meeting.body,
     classification: meeting.classification,
     number: meeting.number,

@@ -95,3 +95,29 @@ it('keeps the name that a user gave to a series, when later minutes link it to a
   for (const meeting of run(3, 3)) await archive.put(meeting);
   expect(await filing(archive)).toEqual([...withBoardOf(6), 'Elm Rowing Club | Trustees | 4']);
 });
+
+it.each([
+  [['Finance Committee', 'Finance Comittee'], 'finance-committee'],
+  [['Finance Committe', 'Finance Committee'], 'finance-committee'],
+  [['Finace Committee', 'Finance Committee'], 'finance-committee'],
+  [['Finance Committee', 'Finace Committee', 'Finance Committee'], 'finance-committee'],
+  [['Parish Concil', 'Parish Council', 'PARISH COUNCIL'], 'parish-council'],
+])('does not name a body after the slip among %j', async (spellings, name) => {
+  const { file } = await archiveOf(...spellings.flatMap((body, at) => run(0, 1, { body }, { day: 1 + 9 * at })));
+  const [only, ...others] = lines(file, "SELECT id, replace(lower(name), ' ', '-') FROM bodies");
+  expect([only, others]).toEqual([`elm-rowing-club/${name} | ${name}`, []]);
+});
+
+it.each([
+  ['Hester Quennell', 'other', 'null', 'null'],
+  ['Hester Quennell', 'agenda', 'null', 'Hester Quennell'],
+  ['Elm Rowing Club', 'other', 'Elm Rowing Club', 'Elm Rowing Club'],
+] as const)(
+  'with %s on a paper of the kind %s, gives bare minutes to %s',
+  async (organization, documentKind, name, own) => {
+    const papers = run(0, 1, { organization, more: { documentKind } }, { day: 9 });
+    const { file } = await archiveOf(...run(0, 2, { organization: null, attendance: [] }), ...papers);
+    expect([...new Set(lines(file, 'SELECT organization FROM bodies'))]).toEqual([name]);
+    expect(lines(file, "SELECT organization FROM meetings WHERE date = '2020-01-09'")).toEqual([own]);
+  },
+);

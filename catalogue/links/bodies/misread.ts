@@ -6,6 +6,7 @@ import { nameWords } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { evidenceOf, sampleOf } from './evidence.ts';
+import { differBySlip, namesBody } from './name-similarity.ts';
 import type { EditsOf } from './volumes.ts';
 
 type Field = 'organization' | 'body';
@@ -30,6 +31,19 @@ export function respelled(meetings: readonly Signature[], field: Field, editsOf:
     else right.push(spelling);
   }
   return meetings.map((meeting) => (changes.has(meeting) ? { ...meeting, [field]: changes.get(meeting) } : meeting));
+}
+
+/** Without a body's name that is printed once, beside a more frequent or likelier one that differs by a slip. */
+export function withoutSlips(meetings: readonly Signature[]): readonly Signature[] {
+  const spellings = spellingsOf(meetings, 'body');
+  const isBetter = (one: Spelling, slip: string): boolean =>
+    (Number(namesBody(one.printed)) - Number(namesBody(slip)) ||
+      one.meetings.length - 1 ||
+      one.printed.length - slip.length) > 0;
+  const slips = spellings.flatMap(({ printed, meetings: [only, second] }) =>
+    !second && spellings.some((other) => isBetter(other, printed) && differBySlip(other.printed, printed)) ? only : [],
+  );
+  return meetings.filter((meeting) => meeting.isBodyConfirmed || !slips.includes(meeting));
 }
 
 /** Those of text files first, and then the most frequent. */

@@ -4,6 +4,7 @@ import { memoised } from '#catalogue/memoised.ts';
 import { stemOf } from '#catalogue/search/stems.ts';
 import { wordList } from '#catalogue/word-lists.ts';
 import { withinOneEdit } from '#extractors/text/similarity.ts';
+import { hasSwappedLetters } from '../name-forms.ts';
 import { nameWords } from '../names.ts';
 import { rules } from '../rules.ts';
 
@@ -214,6 +215,10 @@ export const hasBodyNoun = (name: string): boolean => bodyWords(name).some((word
 export const namesBody = (name: string): boolean =>
   significantWords(name).some((word) => [bodyEnding, meetingEnding, assemblyEnding].some((noun) => noun.test(word)));
 
+/** Two to four words, of which none says what kind of organization or body it is. */
+export const mayBePerson = (name: string): boolean =>
+  /^[\p{L}.'’-]+(?: [\p{L}.'’-]+){1,3}$/u.test(name) && !statesKind(name) && !namesBody(name);
+
 /** Without a kind of meeting that some of the `printed` names lack: "Annual General Meeting" → "General Meeting". */
 export function withoutVaryingKind(name: string, printed: readonly string[]): string {
   const isKind = (word: string): boolean => qualifiers.has(word) && !bodyWords(name).includes(word);
@@ -273,6 +278,16 @@ const isLabel = (word: string): boolean => word.length === 1 || /^\d|\d$/.test(w
 export function isMisspelled(one: string, other: string): boolean {
   if (Math.min(one.length, other.length) < rules.minFuzzyWord || isLabel(one) || isLabel(other)) return false;
   return withinOneEdit(one, other);
+}
+
+/** True if two names differ by a slip in one word. "Board" and "Boards" are both right, but "Committe" names no body. */
+export function differBySlip(one: string, other: string): boolean {
+  const [words, others] = [nameWords(one), nameWords(other)];
+  const [pair, second] = words.flatMap((word, at) => (word === others[at] ? [] : [[word, others[at] ?? '']]));
+  const [short = '', long = ''] = pair?.toSorted((left, right) => left.length - right.length) ?? [];
+  if (words.length !== others.length || !pair || second || [short, long].some(isLabel)) return false;
+  if (long.startsWith(short) && namesBody(short) === namesBody(long)) return false;
+  return long.length >= rules.minFuzzyWord - 1 && (withinOneEdit(short, long) || hasSwappedLetters(short, long));
 }
 
 /** Also matches an inflection or a compound: "Elmpark", "Elmparken". */

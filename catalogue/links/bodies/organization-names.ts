@@ -8,6 +8,7 @@ import { memberKey } from './members.ts';
 import {
   addsAddress,
   compareOrganizations,
+  mayBePerson,
   organizationKey,
   statesKind,
   withoutJurisdictions,
@@ -32,7 +33,7 @@ export const isBare = (meeting: Signature): boolean =>
 export function nameOfOrganization(meetings: readonly Signature[]): OrganizationName {
   const supplied = meetings.filter((meeting) => meeting.supplied.organization);
   if (supplied.length > 0) return { name: bestName(supplied, 'organization'), reason: 'supplied' };
-  const named = meetings.filter(hasOrganization);
+  const named = withoutAuthors(meetings).filter(hasOrganization);
   const best = withoutDepartment(supportedNames(named, meetings), named);
   if (best !== undefined) {
     const bare = printedNames(named, 'organization').find((name) => addsAddress(best, name));
@@ -41,6 +42,14 @@ export function nameOfOrganization(meetings: readonly Signature[]): Organization
   const inferred = nameFromBodyPrefixes(meetings);
   if (inferred !== null) return { name: inferred, reason: 'inferred from the text and the meeting place' };
   return { name: null, reason: named.length > 0 ? 'too few meetings print a name' : 'no name is printed' };
+}
+
+/** A paper's letterhead may be its author's. It names the minutes beside it only if it states a kind, or they print it too. */
+function withoutAuthors(meetings: readonly Signature[]): readonly Signature[] {
+  const inMinutes = new Set(meetings.flatMap((one) => (one.isPaper ? [] : keyOf(one))));
+  return meetings.filter(
+    (one) => inMinutes.size === 0 || inMinutes.has(keyOf(one)) || !mayBePerson(one.organization ?? ''),
+  );
 }
 
 /** The first name, unless it is that of one body, as in "Elm Library [Board]", and others print "Town of Elm". */

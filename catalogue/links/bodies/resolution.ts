@@ -9,7 +9,7 @@ import { domainsOf } from './domains.ts';
 import { folderReason } from './folder-series.ts';
 import { type FolderOf, foldersOf } from './folders.ts';
 import { jointReason, withJointMeetings } from './joint.ts';
-import { respelled } from './misread.ts';
+import { respelled, withoutSlips } from './misread.ts';
 import { isKindOfMeeting, isTemplateText, withoutVaryingKind } from './name-similarity.ts';
 import { bestName, hasOrganization, nameOfOrganization, type OrganizationName } from './organization-names.ts';
 import { continuedReason } from './same-series.ts';
@@ -174,7 +174,7 @@ function nameOfBody(meetings: readonly Signature[]): string {
 
 /** The meetings whose spelling may name the body. In a series, a spelling that is printed once may not. */
 function namingMeetings(meetings: readonly Signature[]): readonly Signature[] {
-  const printed = meetings.filter(({ body }) => slug(body ?? '') !== '');
+  const printed = withoutSlips(meetings.filter(({ body }) => slug(body ?? '') !== ''));
   const proper = printed.filter(({ body, supplied }) => supplied.body || !isKindOfMeeting(body ?? ''));
   const [only, second] = proper;
   const isAlone = second === undefined && meetings.length > rules.series && !only?.supplied.body && !only?.volume;
