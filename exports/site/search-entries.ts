@@ -58,6 +58,8 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
   const listed = ['listed', '1'];
   const linesOf = lineReader(site, record);
   const anchors = site.anchorsOf(id, record.items);
+  // The page of decisions searches the items that it lists.
+  const decided = new Set(site.decisionsIn(id).map((decision) => decision.id.split('.')[0]));
   const items = withoutGuesses(record).items.map(({ id, title, caseNumber, sections, decisions, attachments }) =>
     entry(
       anchors.get(id) ?? '',
@@ -70,7 +72,11 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
         ...attachments.map(({ name }) => name),
         caseNumber,
       ],
-      [listed, ...outcomeFilters(standingDecisions(decisions, record.language).map(({ outcome }) => outcome))],
+      [
+        listed,
+        ...(decided.has(id) ? [['decided', '1']] : []),
+        ...outcomeFilters(standingDecisions(decisions, record.language).map(({ outcome }) => outcome)),
+      ],
       linesOf(id),
     ),
   );

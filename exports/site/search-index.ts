@@ -60,7 +60,7 @@ export async function addSearchIndex(
       const key = keyOf(
         siteVersion,
         site.locale,
-        ...meetings.map(({ id, pageDigest, bodies }) => [id, pageDigest, bodies, pdfs.has(id)]),
+        ...meetings.map(({ id, pageDigest, bodies }) => [id, pageDigest, bodies, pdfs.has(id), site.decisionsIn(id)]),
       );
       return { language, meetings, name: `${language}-${key}` };
     }),

@@ -4,11 +4,12 @@ import { hasPage, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { type Html, html } from '../pages/html.ts';
 import { page, rootOf } from '../pages/layout.ts';
+import { isUnmasked } from '../pages/people.ts';
 import type { Site } from '../pages/site.ts';
 import { paths, shortId, undated } from '../paths.ts';
-import { type CurrentAddress, kindOf, placeAnchor } from './anchors.ts';
+import { type CurrentAddress, kindOf, nameAnchor, placeAnchor } from './anchors.ts';
 import { type NameTest, namesInKey } from './disclosure.ts';
-import { type Address, documentOf, type History } from './history.ts';
+import { type Address, documentOf, type History, partOf } from './history.ts';
 
 interface Inputs {
   readonly addresses: History['addresses'];
@@ -72,14 +73,21 @@ export function addFormerFiles({ archive, folder }: Site, { addresses, published
 export async function addMovedPages(site: Site, inputs: Inputs): Promise<void> {
   const { addresses, current } = inputs;
   const targetOf = targetFinder(site, inputs);
+  const meetingOf = meetingFinder(site, inputs);
   const files = new Set(site.folder.paths());
   const pages: SiteFile[] = [];
   for (const [file, address] of Object.entries(addresses)) {
     const now = current.get(file);
     const [first, last] = [now ? (now.pages ?? 1) + 1 : 1, address.pages ?? 1];
     if (first > last || kindOf(file) === 'record') continue;
-    const target = now ? file : targetOf(file, address);
+    const target = now ? file : (targetOf(file, address) ?? (kindOf(file) === 'people' ? meetingOf(address) : null));
     if (target === null || !(now || (await mayKeep(file, address, inputs)))) continue;
+    // A member's former address lasts as long as any meeting that lists her under that name.
+    if (kindOf(file) === 'people' && !now) {
+      const names = new Set(address.anchors.map(partOf));
+      const later = current.get(target)?.aliases?.filter((alias) => names.has(partOf(alias))) ?? [];
+      addresses[file] = { ...address, anchors: [...new Set([...address.anchors, ...later])] };
+    }
     // A feed reader follows no forwarding page, so the former feed of a body or an organization is a copy.
     const [from, to] = [target, file].map(feedBeside);
     if (from && to && !now) site.folder.copy(from, to);
@@ -136,6 +144,21 @@ function targetFinder(
         '',
       ) || null
     );
+  };
+}
+
+/** Someone who no longer counts as a member is found in the latest meeting that lists the name, unless that may be masked. */
+function meetingFinder({ archive, hasPeople }: Site, { published }: Inputs): (address: Address) => string | null {
+  const listed = archive.db.prepare(
+    `SELECT m.id, n.value AS name FROM meetings m JOIN attendance a ON a.meeting = m.id JOIN people p ON p.id = a.person,
+      json_each(p.names) n WHERE m.id IN (SELECT value FROM json_each(?)) AND ${isUnmasked} ORDER BY m.date DESC, m.id`,
+  );
+  return ({ anchors }) => {
+    const ids = hasPeople ? anchors.flatMap((anchor) => published.get(documentOf(anchor))?.id ?? []) : [];
+    const names = new Set(anchors.map(partOf));
+    const row = listed.all(JSON.stringify(ids)).find(({ name }) => names.has(partOf(nameAnchor('', String(name)))));
+    const meeting = row && archive.byId.get(String(row.id));
+    return meeting ? paths.meeting(meeting.page) : null;
   };
 }
 

@@ -49,6 +49,7 @@ interface StoredHistory extends History {
 }
 
 export const documentOf = (anchor: string): string => anchor.split('#')[0] ?? '';
+export const partOf = (anchor: string): string => anchor.split('#')[1] ?? '';
 
 /** Sites with unapproved documents have their own, so that a preview cannot name anything on the real site. */
 export async function readHistory(store: Store, unreviewed: boolean): Promise<StoredHistory> {

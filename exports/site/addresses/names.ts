@@ -1,6 +1,7 @@
 // Keeps the names that a site has shown, when the linking prefers others only because meetings have come or gone.
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { isInCapitals } from '#catalogue/links/bodies/capitals.ts';
+import { differBySlip } from '#catalogue/links/bodies/name-similarity.ts';
 import { unnamedBody } from '#catalogue/links/bodies/resolution.ts';
 import { slug } from '#catalogue/links/names.ts';
 import { givenByUser } from '#catalogue/tables/meetings.ts';
@@ -85,7 +86,7 @@ function heirsOf(
   return new Map(claims.sort((one, other) => one.count - other.count).map(({ group, shown }) => [group, shown]));
 }
 
-/** A name gives way to what a person has typed, corrected or revised, and to a clear majority. */
+/** A name gives way to what a person has typed, corrected or revised, and to a clear majority. A slip gives way at once. */
 async function stays(before: ShownName, own: readonly Row[], { published, edits, mayShow }: Inputs): Promise<boolean> {
   const isOrganization = before.field === 'organization';
   const isGiven = own.some((row) => (isOrganization ? row.isOrganizationGiven : row.isNameGiven));
@@ -102,6 +103,8 @@ async function stays(before: ShownName, own: readonly Row[], { published, edits,
       .length;
   const [old, linked] = [printing(before.name), printing(own[0]?.[before.field])];
   if (linked >= Math.max(2 * old, old + decisiveLead)) return false;
+  if (old === 1 && (linked > 1 || !isOrganization) && differBySlip(before.name, own[0]?.[before.field] ?? ''))
+    return false;
   const meetings = own.flatMap(({ id }) => published.get(shortId(id)) ?? []);
   return mayShow({ name: before.name, isOrganization, meetings, mayBeWithheld: true });
 }

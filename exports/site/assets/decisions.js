@@ -43,7 +43,7 @@ async function showMore() {
 }
 
 function select() {
-  const given = [...new FormData(form)].filter(([name, value]) => name !== 'q' && value !== '');
+  const given = [...new FormData(form)].filter(([name, value]) => !['q', 'decided'].includes(name) && value !== '');
   history.replaceState(null, '', given.length > 0 ? `?${new URLSearchParams(given)}` : location.pathname);
   const wanted = given.flatMap(([name, value]) => (name === 'year' ? [] : `${name}=${value}`));
   const matches = ([filters]) => wanted.every((each) => filters.split(' ').includes(each));

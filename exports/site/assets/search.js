@@ -203,6 +203,7 @@ if (location.protocol !== 'file:') {
   for (const [name, value] of new URLSearchParams(location.search))
     if (['q', 'organization', 'body', 'year', 'outcome'].includes(name) && form.elements[name])
       form.elements[name].value = value;
+  form.elements.decided.checked = new URLSearchParams(location.search).has('decided');
   fallback.querySelector('.lead').remove();
   form.hidden = false;
   fallback.hidden = true;

@@ -60,7 +60,7 @@ function decisionsPage(site: Site, meetings: readonly Meeting[], years: readonly
   const data = { years, pageLength, text: { dateLocale, oneResult, results, noDecisions, decisionsFailed } };
   const latest = meetings.values().flatMap((meeting) => entriesOf(site, meeting).map(([, entry]) => entry));
   const content = html`<p class="lead">${text.decisionsLead}</p>
-<form id="filters" action="${paths.search}" aria-label="${text.filterDecisions}" data-decisions="${JSON.stringify(data)}" hidden>${queryField(site)}${filterFields(site)}</form>
+<form id="filters" action="${paths.search}" aria-label="${text.filterDecisions}" data-decisions="${JSON.stringify(data)}" hidden>${queryField(site, text.searchDecisions)}${filterFields(site)}<input type="hidden" name="decided" value="1"></form>
 <p id="status" role="status"></p>
 <ol id="results" class="rows results">${[...latest.take(pageLength)]}</ol>
 <button id="more" class="button" hidden>${text.moreResults}</button>

@@ -83,6 +83,8 @@ export const danish: SiteText = {
   unknownOutcome: 'Uklart udfald',
   decisionsLead:
     'Det, der er besluttet, med det nyeste først. Formalia, fx godkendelse af dagsordenen, og mellemtrin, fx ændringsforslag, står på det enkelte mødes side.',
+  searchDecisions: 'Søg i beslutningerne',
+  onlyDecisions: 'Kun beslutninger',
   filterDecisions: 'Filtrér beslutningerne',
   noDecisions: 'Der blev ikke fundet nogen beslutninger. Prøv med færre filtre.',
   decisionsFallback: 'Filtrene kræver JavaScript. Tidligere beslutninger står på mødernes sider:',

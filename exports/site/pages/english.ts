@@ -83,6 +83,8 @@ export const english = {
   unknownOutcome: 'Outcome unclear',
   decisionsLead:
     'What was decided, the latest first. Procedure, such as approving the agenda, and steps, such as amendments, are on the page of each meeting.',
+  searchDecisions: 'Search the decisions',
+  onlyDecisions: 'Only decisions',
   filterDecisions: 'Filter the decisions',
   noDecisions: 'No decisions were found. Try fewer filters.',
   decisionsFallback: 'The filters need JavaScript. Earlier decisions are on the pages of their meetings:',

@@ -16,12 +16,15 @@ import type { Site } from './site.ts';
 
 type Row = Record<string, SQLOutputValue>;
 
+/** No name of the person `p` is masked, or may be a masked one. */
+export const isUnmasked = `NOT instr(p.names, '█') AND NOT EXISTS (SELECT 1 FROM json_each(p.names) n
+  WHERE n.value IN (SELECT u.value FROM site_documents d, json_each(d.undecided) u))`;
+
 const members = `SELECT p.id, p.name, p.across, p.parties ->> 0 AS party FROM people p
   WHERE p.member AND p.body_id NOT NULL AND EXISTS (SELECT 1 FROM ${attendanceOf('person = p.id')} a
     JOIN meetings m ON m.id = a.meeting WHERE m.preferred AND ${isCertainAttendance}
     AND a.role NOT IN ('staff', 'guest', 'secretary', 'keeper-of-minutes'))
-  AND NOT instr(p.names, '█') AND NOT EXISTS (SELECT 1 FROM json_each(p.names) n
-    WHERE n.value IN (SELECT u.value FROM site_documents d, json_each(d.undecided) u)) ORDER BY p.id`;
+  AND ${isUnmasked} ORDER BY p.id`;
 
 const ofPeople = (column: string): string => `${column} IN (SELECT value FROM json_each(?1))`;
 

@@ -26,7 +26,8 @@ export function searchPage(site: Site): SiteFile {
   };
   const content = html`<form id="search" role="search" data-text="${JSON.stringify(forScript)}" data-rules="${JSON.stringify(searchRules)}" hidden>
 ${queryField(site)}
-${filterFields(site)}</form>
+${filterFields(site)}
+<label class="choice"><input type="checkbox" name="decided" value="1"> ${text.onlyDecisions}</label></form>
 <p id="status" role="status"></p>
 <ol id="results" class="rows results"></ol>
 <button id="more" class="button" hidden>${text.moreResults}</button>
@@ -36,8 +37,8 @@ ${filterFields(site)}</form>
   return page(site, { path: paths.search, title: text.search, head }, content);
 }
 
-export const queryField = ({ text }: Site): Html =>
-  html`<div class="query"><label for="q">${text.searchLabel}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></div>`;
+export const queryField = ({ text }: Site, label = text.searchLabel): Html =>
+  html`<div class="query"><label for="q">${label}</label><input id="q" name="q" type="search"><button class="button">${text.search}</button></div>`;
 
 export function filterFields(site: Site): Html {
   const { text } = site;

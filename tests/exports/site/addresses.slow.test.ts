@@ -100,6 +100,43 @@ it('follows a corrected name of an organization or a member, and a corrected yea
   expect(Object.values(headings(out, files))).toEqual(['Ada Thorne', 'Meetings in 2025', 'Meetings in 2025']);
 });
 
+it('drops a misspelled name of a body as soon as another meeting has it right', async () => {
+  const named = (month: number, body: string) => held(month, { organization: 'Town of Elm', body });
+  const store = await storeWith(named(1, 'Finance Comittee'));
+  const out = await build(store);
+  put(store, named(2, 'Finance Committee'));
+  expect(headings(await build(store, out))['bodies/town-of-elm--finance-comittee/index.html']).toBe(
+    'Finance Committee',
+  );
+});
+
+describe('the address of a member', () => {
+  const addressOf = (out: string) => Object.entries(headings(out)).find(([, name]) => name === 'Ada Thorne')?.[0] ?? '';
+
+  it('leads to her latest meeting when she no longer counts as one', async () => {
+    const store = await storeWith(...months(2));
+    const out = await build(store);
+    const address = addressOf(out);
+    const attendance = members('Ada Thorne', 'Basil Okoro', 'Clara Venn').map((each, at) =>
+      at === 0 ? { ...each, role: 'staff' as const } : each,
+    );
+    for (const record of months(2, () => ({ attendance }))) put(store, record);
+    expect(read(await build(store, out), address)).toContain(`url=../${paths.meeting(held(2).id)}`);
+    await publish(store, out);
+    expect(filesOf(out, 'people/*')).toEqual([]);
+  });
+
+  it('outlasts the meetings that she had when it moved', async () => {
+    const store = await storeWith(held(1));
+    const out = await build(store);
+    const address = addressOf(out);
+    for (const month of [2, 3, 4]) put(store, held(month, { organization: 'Town of Elm' }));
+    expect(read(await build(store, out), address)).toContain('refresh');
+    withdraw(store, held(1));
+    expect(headings(await build(store, out), [address])).toEqual({ [address]: 'Ada Thorne' });
+  });
+});
+
 it('leads from the undated meetings to the year that they have got', async () => {
   const store = await storeWith(held(1, { organization: 'Town of Elm', date: null }));
   const out = await build(store);

@@ -113,6 +113,38 @@ it('shows each of many decisions once and in order, also with a filter', async (
   await expectAll(years.flatMap(([year, size]) => titlesOf(year, size).filter((_, at) => at % 3)));
 });
 
+it.each([
+  ['one organization', () => [held('Town Board', 2024)], 'en'],
+  ['several', () => [held('Town Board', 2024), meeting('Ny cykelsti ved Søndergade')], 'da'],
+] as const)('has a decision on the first screen of a phone, with %s', async (_, records, locale) => {
+  const site = emptyFolder();
+  await publish(await storeWith(...records()), site, { locale, people: true, title: 'Hollowbrook Parish Council' });
+  const page = await browser.newPage({ viewport: { width: 360, height: 640 } });
+  await page.goto(pathToFileURL(path.join(site, paths.decisions)).href);
+  await page.locator('#status:not(:empty)').waitFor();
+  const { y = Infinity, height = 0 } = (await page.locator('#results li p').first().boundingBox()) ?? {};
+  expect(y + height).toBeLessThan(640);
+  expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(360);
+});
+
+it('searches only decisions, until the reader asks for everything', async () => {
+  const site = emptyFolder();
+  const items = [decided(1, 'Harbour dues'), decided(2, 'Harbour report', { decisions: [] })];
+  await publish(await storeWith(meeting('June', { language: 'en', items })), site);
+  await using host = await hostSite(site);
+  const page = await browser.newPage();
+  page.setDefaultTimeout(10_000);
+  await page.goto(`${host.url}${paths.decisions}`);
+  await page.getByLabel('Search the decisions').fill('harbour');
+  await page.getByRole('button', { name: 'Search' }).click();
+  await page.waitForURL(/search\.html/);
+  await page.getByRole('status').getByText('1 result').waitFor();
+  expect(await page.locator('#results a').allTextContents()).toEqual(['Harbour dues']);
+  expect(await axeFindings(page)).toEqual([]);
+  await page.getByLabel('Only decisions').uncheck();
+  await page.getByRole('status').getByText('2 results').waitFor();
+});
+
 it('shows the latest decisions without JavaScript', async () => {
   const page = await browser.newPage({ javaScriptEnabled: false });
   await page.goto(url);
@@ -128,7 +160,7 @@ it.each([
   const page = await browser.newPage();
   page.setDefaultTimeout(10_000);
   await page.goto(`${host.url}${paths.decisions}?year=2023`);
-  await page.getByLabel('Search the minutes').fill(word);
+  await page.getByLabel('Search the decisions').fill(word);
   await page.getByLabel('Minutes from').selectOption({ label: 'Town Board' });
   await page.getByLabel('Outcome').selectOption({ label });
   const status = label === 'Adopted' ? '18 results' : '1 result';
