@@ -5,10 +5,10 @@ import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { tables, views } from './tables/tables.ts';
 
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
-const rules = '47';
+const rules = '48';
 
 /** Raised whenever the same records may get another public view. */
-const publicRules = '22';
+const publicRules = '23';
 
 const versions = new Map<boolean, string>();
 

@@ -4,7 +4,7 @@ import { catalogueVersion } from '#catalogue/version.ts';
 import packageFile from '../../package.json' with { type: 'json' };
 
 /** Raised whenever the same public records may give other files. */
-const rules = '23';
+const rules = '24';
 
 /** 80 bits, so that no two keys or files of one site collide. */
 const digits = 20;
