@@ -32,8 +32,16 @@ export async function readPublicEntry(
       view,
     };
   }
+  const [shown, parents] = [
+    new Set(document.record.items.map(({ id }) => id)),
+    new Set(record.items.map(({ parent }) => parent)),
+  ];
+  const empty = record.items.filter(
+    ({ id, sections }) => shown.has(id) && !parents.has(id) && !sections.some(({ text }) => text),
+  );
   const state = {
     ...own,
+    restrictedItems: empty.filter((item) => item.public === false).length,
     withheldItems: record.items.length - document.record.items.length,
     uncheckedItems: view.withheld.filter(({ type, uncheckedPages }) => type === 'item' && uncheckedPages).length,
     hidesNames: view.hidesNames,

@@ -22,6 +22,7 @@ export const absences = {
       'Pages were not checked for hidden or blacked-out words. Check and release them in `minutebook review` or with `minutebook corrections release-all`, or for scans run `minutebook reextract --apply` with OCR.',
   },
   closed: { isFailure: false, advice: 'Marked as closed, or restricted by its metadata.' },
+  restricted: { isFailure: false, advice: 'The publisher gives only the number of such an item.' },
   'listed-closed': {
     isFailure: false,
     advice: 'Minutes list the file as closed. If it may be public, release it in `minutebook review`.',
@@ -69,6 +70,8 @@ export interface EntryState {
   /** Of a document that is shown: its items that are not, and those of them that are on unchecked pages. */
   readonly withheldItems?: number | undefined;
   readonly uncheckedItems?: number | undefined;
+  /** Those that are shown, but have no text because they are closed. */
+  readonly restrictedItems?: number | undefined;
   /** Nobody has cleared it for publication. An output of cleared documents lacks it for that. */
   readonly isUncleared?: boolean | undefined;
   /** A mask has taken its file's name, or a web address. */
@@ -117,11 +120,18 @@ export interface LeftOutCounts {
 /** `isImporting` says that the store has an unfinished import. */
 export function countLeftOut(entries: readonly EntryState[], isImporting: boolean): LeftOutCounts {
   const byReason = Map.groupBy(entries, ({ absence }) => absence);
-  const sum = (field: 'items' | 'withheldItems' | 'uncheckedItems', ...reasons: (Absence | undefined)[]): number =>
+  const sum = (
+    field: 'items' | 'withheldItems' | 'uncheckedItems' | 'restrictedItems',
+    ...reasons: (Absence | undefined)[]
+  ): number =>
     reasons.flatMap((reason) => byReason.get(reason) ?? []).reduce((total, entry) => total + (entry[field] ?? 0), 0);
   const count = (reason: Absence): number => byReason.get(reason)?.length ?? 0;
   const [withheld, unchecked] = [sum('withheldItems', undefined), sum('uncheckedItems', undefined)];
-  const ofShown: Partial<Record<Absence, number>> = { closed: withheld - unchecked, unchecked };
+  const ofShown: Partial<Record<Absence, number>> = {
+    closed: withheld - unchecked,
+    unchecked,
+    restricted: sum('restrictedItems', undefined),
+  };
   const reasons = Object.keys(absences) as Absence[];
   const missing = reasons
     .map((reason) => ({

@@ -105,7 +105,7 @@ it('names the garbled page whose items a mask withholds', async () => {
     expect.stringContaining('Footpaths'),
   ]);
   await must('masks', 'add', 'Hester Quill');
-  expect(await update()).toMatchObject({ code: 8, problems: ['new partial'] });
+  expect(await update()).toMatchObject({ code: 8, problems: ['new held'] });
   expect(everyText(at('site'))).toMatch(/^(?!.*Footpaths).*rafters/s);
   expect((await publish()).stderr).toMatch(/without the items on unchecked pages.*a\.pdf: page 2/s);
 });

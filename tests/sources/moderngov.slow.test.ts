@@ -109,7 +109,8 @@ it.each(['--already-public', '--by-wording'])('shows with %s that items are miss
     'CL.057 Depot',
     'CL.058 Bandstand',
   ]);
-  await must('export', '--to', 'json', '--out', 'dataset');
+  const { missing } = JSON.parse(await must('export', '--to', 'json', '--out', 'dataset', '--json'));
+  expect(missing).toMatchObject([{ reason: answer === '--by-wording' ? 'closed' : 'restricted', items: 1 }]);
   const text = everyText(at('dataset', 'meetings'));
   expect(text).toMatch(/"withheldItems":1|Restricted item/);
   expect([text.includes('be painted'), everyText(at('minutes-store')).includes('SECRET')]).toEqual([true, false]);
