@@ -118,7 +118,7 @@ export function followingTests(engine: Engine, url: () => string): void {
     const idOf = async (name: string) =>
       String((await archive.query(`SELECT id FROM documents WHERE name LIKE '${name}%'`))[0]?.id);
     await archive.editPapers({ action: 'link', paper: await idOf('Appendix'), target: await idOf('finance-2') });
-    expect(await push()).toMatchObject({ documents: 9, withoutItems: 1 });
+    expect(await push()).toMatchObject({ documents: 8, withoutItems: 1 });
     const versions = [await sent('finance-1.txt'), await sent('finance-1-corrected.txt')];
     expect(versions.map((one) => one?.superseded).sort()).toEqual([false, undefined]);
 

@@ -42,7 +42,7 @@ it('fills an emptied bucket and an emptied or deleted index again', async () => 
   await client.removeObjects('emptied', names);
   await index.deleteAllDocuments().waitTask();
   expect(await update()).toMatchObject({ code: 0, states: 'unchanged updated updated updated' });
-  expect(await namesIn('emptied')).toEqual(names.map((name) => name.replace('changes/1', 'changes/2')));
+  expect(await namesIn('emptied')).toEqual(names.map((name) => name.replace('/changes/1', '/changes/2')));
   expect((await index.getDocuments()).total).toBe(3);
 
   await index.delete().waitTask();
