@@ -43,10 +43,12 @@ export function judge(preferred: Version, other: Version, occasion: Occasion): V
   return sign === 'print' ? byPrint(preferred, other) : byArrival(occasion, other, preferred);
 }
 
+const nameTwoBodies = ({ names }: Version, { names: others }: Version): boolean =>
+  names.length > 0 && others.length > 0 && !names.some((name) => others.some((each) => mayBeOneName(each, name)));
+
 /** The catalogue may take two committees with the same members for one body, so this goes by the names alone. */
 function areOfTwoBodies(one: Version, other: Version): boolean {
-  if (one.isPaper || other.isPaper || one.names.length === 0 || other.names.length === 0) return false;
-  if (one.names.some((name) => other.names.some((each) => mayBeOneName(each, name)))) return false;
+  if (one.isPaper || other.isPaper || !nameTwoBodies(one, other)) return false;
   if (one.isExtract() !== other.isExtract()) return false;
   const [own, others] = [one.content().words, other.content().words];
   if (own.isSubsetOf(others) || others.isSubsetOf(own)) return false;
@@ -195,6 +197,7 @@ function byBusiness({ earlier: from, later: to }: Candidate, earlier: Version, l
   // A clerk may begin the next minutes from a copy, and change little but its names and sums.
   const [before, now] = [earlier.content(), later.content()];
   const isUnchanged =
+    !nameTwoBodies(earlier, later) &&
     ofShorter >= rules.unchangedText &&
     before.figures.symmetricDifference(now.figures).size === 0 &&
     (from.name === to.name || before.words.isSubsetOf(now.words) || now.words.isSubsetOf(before.words));

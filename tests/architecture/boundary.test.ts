@@ -92,6 +92,7 @@ it('has every user of the boundary in the list of ways out', () => {
     'operations/remove/returned.ts',
     'operations/runs/successors.ts',
     'operations/tasks/check-up/answers.ts',
+    'operations/tasks/links.ts',
     'operations/tasks/masks/inherit.ts',
     // It only says whether a mask keeps a followed search off the website.
     'operations/tasks/news.ts',
