@@ -25,6 +25,8 @@ export interface Outlets {
   cli(...args: string[]): Promise<string>;
   /** Empty for a document that is not found. With a body, it is a POST. */
   http(scope: 'public' | 'review', route: string, body?: object): Promise<string>;
+  /** Of a download. It rejects also if that is not found. */
+  bytes(scope: 'public' | 'review', route: string): Promise<Uint8Array>;
   mcp(tool: string, values: object): Promise<unknown>;
   /** Pushes, and returns all that the index holds. */
   push(): Promise<string>;
@@ -102,6 +104,12 @@ export async function openOutlets(
       const text = await response.text();
       if (!response.ok && response.status !== 404) throw new Error(text);
       return response.ok ? text : '';
+    },
+    async bytes(scope, route) {
+      const headers = { authorization: `Bearer ${keys[scope].key}` };
+      const response = await fetch(`http://127.0.0.1:${port}/v1/${route}`, { headers });
+      if (!response.ok) throw new Error(await response.text());
+      return response.bytes();
     },
     async headers(scope, route) {
       const headers = { authorization: `Bearer ${keys[scope].key}` };

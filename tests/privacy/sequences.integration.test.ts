@@ -1,4 +1,5 @@
 // After each step of a random sequence, no way out shows hidden text, and each shows the open text of an undamaged store.
+// The documents that an export has, and those that it says it lacks, add up to the store.
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -6,6 +7,7 @@ import { setTimeout } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import { chanceOf } from '#fixtures/chance.ts';
 import { makePdf } from '../apps/command.ts';
+import { everyFormat } from './formats.ts';
 import { openOutlets } from './outlets.ts';
 import { pageImage, waysOut } from './ways-out.ts';
 
@@ -66,6 +68,7 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
   let damage: { version: Version; file: string; bytes: Buffer } | null = null;
   const those = (...wanted: string[]) => versions.filter((each) => wanted.includes(states.get(each) ?? ''));
   const intact = (...wanted: string[]) => those(...wanted).filter((each) => each !== damage?.version);
+  const ways = [...waysOut, ...everyFormat(() => those('stored', 'returned').length + imported.size)];
 
   async function add(version: Version) {
     const file = path.join(folder, `${version.id}.pdf`);
@@ -173,8 +176,8 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
     // An image cannot be filtered, so none is sent of a meeting that hides anything. Nor is one of an earlier version.
     const openImages = hidden.size > 0 ? 0 : Math.min(1, those('stored').length);
     // The first way out does the inheriting for all, so each must get its turn.
-    const first = chance.int(0, waysOut.length - 1);
-    for (const way of [...waysOut.slice(first), ...waysOut.slice(0, first)]) {
+    const first = chance.int(0, ways.length - 1);
+    for (const way of [...ways.slice(first), ...ways.slice(0, first)]) {
       const context = `${way.name}, after ${done.join(', ')}`;
       // A server may take a few seconds to show new text, but none to hide it.
       for (const deadline = Date.now() + 15_000; ; await setTimeout(500)) {

@@ -5,7 +5,7 @@ import { startScriptedModel } from '../servers/model.ts';
 import type { Outlets } from './outlets.ts';
 import { feedsOfSite, pdfTextBelow, textBelow, textOfDataset } from './written-files.ts';
 
-interface WayOut {
+export interface WayOut {
   readonly name: string;
   /** The source files that ask the boundary, or take its result, for this way. */
   readonly files: readonly string[];
