@@ -12,7 +12,9 @@ import { heldAt, saveCursor } from './entries/cursors.ts';
 import { type Digests, differences, digestsOf, goneItems } from './entries/digests.ts';
 import { type Entries, type Entry, readEntries } from './entries/entries.ts';
 import type { ExportFormat, ExportSettings, FormatTraits } from './format.ts';
+import { readEarlierExport } from './output/earlier-export.ts';
 import { openOutFolder } from './output/out-folder.ts';
+import { ofAnotherStore } from './output/store-id.ts';
 import { openWithheldList } from './output/withheld-list.ts';
 import { readPassages } from './passages/read.ts';
 import { passageWriter } from './passages/writer.ts';
@@ -84,6 +86,9 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const linked = placements && (await linkedValues(format, entries, placements, selection));
     const digests = (): Digests => digestsOf(entries.shown(), (id) => linked?.(id));
     const before = since === null ? null : await heldAt(store, since, head, digests());
+    // A cursor begins with the name of its store's feed.
+    const [feed, number] = readEarlierExport(order.out)?.cursor.split('-') ?? [];
+    if (number !== undefined && !head.startsWith(`${feed}-`)) throw ofAnotherStore(order.out, 'export');
     const due = before ? differences(before, digests()) : [...entries.all.keys()];
     const advance = order.startProgress?.(due.length);
     const counts = { documents: 0, items: 0, removed: 0 };

@@ -13,6 +13,7 @@ import { siteAssetsFolder } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isAddress, isInside } from '#pipeline/system/local-paths.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
+import { storeIdOf } from '../output/store-id.ts';
 import { continueSite } from './addresses/continuity.ts';
 import { addDecisionPages } from './decisions/page.ts';
 import { localCopyOf, openCache } from './documents/cache.ts';
@@ -60,7 +61,9 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const pagefind = await findPagefind();
   const bucket = isS3Address(out) ? await (await import('./folder/bucket.ts')).openSiteBucket(run.store, out) : null;
   if (!bucket) checkApart(out, run.store.place);
-  using folder = openSiteFolder(bucket ? localCopyOf(run.store, out, run.catalogue) : out, run.signal);
+  using folder = bucket
+    ? openSiteFolder(localCopyOf(run.store, out, run.catalogue), run.signal)
+    : openSiteFolder(out, run.signal, await storeIdOf(run.store));
   using db = openCache(run.store, folder.root, run.catalogue);
   const lastEdit = run.followsLogs ? run.store.lastEdit : undefined;
   const isImporting = await hasUnfinishedDelivery(run.store);

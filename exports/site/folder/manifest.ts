@@ -6,7 +6,11 @@ import { isSitePath } from '../paths.ts';
 
 const formatVersion = 1;
 
-const header = z.object({ formatVersion: z.int(), options: z.array(z.string().regex(/^\w{1,20}$/)).default([]) });
+const header = z.object({
+  formatVersion: z.int(),
+  store: z.string().optional(),
+  options: z.array(z.string().regex(/^\w{1,20}$/)).default([]),
+});
 
 const output = z.object({
   key: z.string(),
@@ -20,6 +24,8 @@ const output = z.object({
 export type Output = z.infer<typeof output>;
 
 export interface Manifest {
+  /** The id of the store that writes it. */
+  readonly store?: string | undefined;
   /** Names of the options that were given. */
   readonly options: readonly string[];
   readonly outputs: readonly Output[];
@@ -44,7 +50,7 @@ export function readManifest(file: string): Manifest | null {
 }
 
 /** One line for each output, sorted, so that the order of writing does not count. */
-export function manifestText({ options, outputs }: Manifest): string {
+export function manifestText({ store, options, outputs }: Manifest): string {
   const lines = outputs.map(({ key, files, pages }) => JSON.stringify({ key, files, pages })).sort();
-  return `${[JSON.stringify({ formatVersion, options }), ...lines].join('\n')}\n`;
+  return `${[JSON.stringify({ formatVersion, store, options }), ...lines].join('\n')}\n`;
 }

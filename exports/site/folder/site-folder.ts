@@ -5,6 +5,7 @@ import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { ensureFolder } from '#pipeline/system/local-paths.ts';
+import { ofAnotherStore } from '../../output/store-id.ts';
 import type { PublishReport } from '../options.ts';
 import { isSitePath } from '../paths.ts';
 import { digestOf, keyOf } from '../version.ts';
@@ -54,8 +55,8 @@ export const siteFiles = (out: string): string[] =>
 /** True if a site has been published to this folder, even an empty one. */
 export const hasSiteState = (out: string): boolean => fs.existsSync(path.join(out, stateFolder));
 
-/** Locks the folder until it is disposed. Throws `conflict` if another run has it. */
-export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
+/** Locks the folder until it is disposed. Throws `conflict` if another run has it, and `bad_args` if the id of its `store` differs. */
+export function openSiteFolder(out: string, signal: AbortSignal, store?: string): SiteFolder {
   if (fs.statSync(out, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new MinutebookError('bad_args', `${out} is not a folder. Choose another --out.`);
   ensureFolder(out);
@@ -75,6 +76,7 @@ export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
   fs.mkdirSync(staging);
 
   const manifest = readManifest(manifestFile);
+  if (manifest?.store !== undefined && manifest.store !== store) throw ofAnotherStore(root, 'website');
   const earlier = new Map(manifest?.outputs.map((output) => [output.key, output]));
   /** Our files with their digests. The journal lists those that an interrupted run may have written. */
   const owned = new Map<string, string | null>();
@@ -145,7 +147,7 @@ export function openSiteFolder(out: string, signal: AbortSignal): SiteFolder {
     commit(options) {
       const current = new Set(folder.paths());
       const stale = [...owned.keys()].filter((name) => !current.has(name) && statusOf(name)?.isFile());
-      const text = manifestText({ options, outputs });
+      const text = manifestText({ store, options, outputs });
       const files = { written: staged.length, unchanged: current.size - staged.length, deleted: stale.length };
       if (manifest !== null && journal.length + staged.length + stale.length === 0)
         if (fs.readFileSync(manifestFile, 'utf8') === text) return files;

@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { clerkIn, meetings } from '../../operations/updates/clerk.ts';
-import { entriesIn, jsonIn } from './reader.ts';
+import { textBelow } from '../../privacy/written-files.ts';
+import { jsonIn } from './reader.ts';
 
 it('starts a new series only when a dataset is refilled', async () => {
   const { at, must, save } = clerkIn();
@@ -21,17 +22,20 @@ it('starts a new series only when a dataset is refilled', async () => {
   expect(new Set([first, second, await series('february')]).size).toBe(3);
 });
 
-it('refuses another store, even with the same file, but not its own in another place', async () => {
-  const { at, must, run, save } = clerkIn();
-  await save('in/december.pdf', meetings.december);
-  for (const store of ['one', 'other'])
-    await must('import', 'in', '--already-public', '--ocr', 'never', '--store', store);
-  const command = ['export', '--to', 'json', '--out', 'data', '--store'];
-  await must(...command, 'one');
-  const before = entriesIn(at('data'));
-  expect(await run(...command, 'other')).toMatchObject({ code: 1, stderr: expect.stringContaining('another store') });
-  expect(await must('sources', '--store', 'other')).not.toContain(at('data'));
-  expect(entriesIn(at('data'))).toEqual(before);
-  fs.renameSync(at('one'), at('moved'));
-  await must(...command, 'moved');
-});
+it.each(['export --to json', 'export --to csv', 'publish --no-pdf'])(
+  '%s refuses another store with the same file, but not its own in another place',
+  async (words) => {
+    const { at, must, run, save } = clerkIn();
+    await save('in/december.pdf', meetings.december);
+    for (const store of ['one', 'other'])
+      await must('import', 'in', '--already-public', '--ocr', 'never', '--store', store);
+    const command = [...words.split(' '), '--out', 'data', '--store'];
+    await must(...command, 'one');
+    const before = textBelow(at('data'));
+    expect(await run(...command, 'other')).toMatchObject({ code: 1, stderr: expect.stringContaining('another store') });
+    expect(await must('sources', '--store', 'other')).not.toContain(at('data'));
+    expect(textBelow(at('data'))).toEqual(before);
+    fs.renameSync(at('one'), at('moved'));
+    await must(...command, 'moved');
+  },
+);
