@@ -47,7 +47,9 @@ it.each(exportFormats.map(({ name }) => name).filter((name) => !['pdf', 'page', 
   async (format) => {
     const out = emptyFolder();
     await exportTo(out, format);
-    await exportTo(out, 'akoma-ntoso', {}, await storeOf([]));
+    const emptied = await storeOf([]);
+    await emptied.putIfAbsent('changes/feed.json', (await store.get('changes/feed.json')) ?? Buffer.alloc(0));
+    await exportTo(out, 'akoma-ntoso', {}, emptied);
     expect(fs.readdirSync(out)).toEqual(['export.json']);
   },
 );

@@ -11,7 +11,7 @@ import { inventedRecord, storeOf } from './invented.ts';
 afterAll(removeFolders);
 
 const open = (place: string) => openOutFolder(place, { public: false, onlyCleared: false });
-const manifest = { format: 'ndjson', cursor: '0-0', public: false };
+const manifest = { format: 'ndjson', cursor: '0', public: false };
 
 async function write(place: string, content: string): Promise<void> {
   const folder = await open(place);

@@ -55,6 +55,8 @@ export function put(store: Store, record: MinutesRecord): void {
 
 export async function storeWith(...records: readonly MinutesRecord[]): Promise<Store> {
   const store = await openFolderStore(path.join(emptyFolder(), 'store'), { create: true });
+  // They pass for copies of one store, so that their sites can be compared.
+  await store.putIfAbsent('addresses/store.json', Buffer.from('{"id": "test"}'));
   for (const record of records) put(store, record);
   return store;
 }
