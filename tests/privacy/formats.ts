@@ -34,15 +34,18 @@ async function contentsOf(folder: string): Promise<string> {
   return [textBelow(folder), pdfTextBelow(folder), ...rows, ...sheets].join();
 }
 
-/** The documents that an output's own files say it has, and those that they say it lacks. */
+/** The documents that an output's own files say it has, and those that they say it lacks. `skipped` counts those whose pages could not be drawn. */
 function documentsIn(folder: string): number {
   const read = (name: string) => JSON.parse(fs.readFileSync(path.join(folder, name), 'utf8'));
-  const { counts, documents, missing } = fs.existsSync(path.join(folder, 'export.json'))
-    ? read('export.json')
-    : read('datapackage.json').minutebook;
+  const {
+    counts,
+    documents,
+    missing,
+    skipped = 0,
+  } = fs.existsSync(path.join(folder, 'export.json')) ? read('export.json') : read('datapackage.json').minutebook;
   return missing.reduce(
     (sum: number, each: { documents: number }) => sum + each.documents,
-    counts?.documents ?? documents,
+    (counts?.documents ?? documents) + skipped,
   );
 }
 

@@ -35,7 +35,7 @@ export interface Outlets {
 }
 
 /** An output fails while a document waits for a person to check it, which the steps of these tests bring about. */
-function isOnlyHeld(stderr: string): boolean {
+export function isOnlyHeld(stderr: string): boolean {
   const warnings = stderr.match(/^.{0,10}warning.*Left out .*/gm) ?? [];
   return warnings.length > 0 && warnings.every((line) => /\((?:held|unchecked)\)/.test(line));
 }

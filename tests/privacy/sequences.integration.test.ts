@@ -8,7 +8,7 @@ import { expect, it } from 'vitest';
 import { chanceOf } from '#fixtures/chance.ts';
 import { makePdf } from '../apps/command.ts';
 import { everyFormat } from './formats.ts';
-import { openOutlets } from './outlets.ts';
+import { isOnlyHeld, openOutlets } from './outlets.ts';
 import { pageImage, waysOut } from './ways-out.ts';
 
 /** Versions of one meeting. Each has a word that the others lack, and a scanned page. */
@@ -59,7 +59,11 @@ const [minSteps, maxSteps] = [15, 18];
 
 it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed) => {
   const chance = chanceOf(seed);
-  const outlets = await openOutlets([...versions, ...papers].map(({ id }) => id));
+  const ids = [...versions, ...papers].map(({ id }) => id);
+  // What a damaged store writes is read too. Its message names the files that it lacks, but only to the operator.
+  const outlets = await openOutlets(ids, (printed) => {
+    if (!damage && !isOnlyHeld(printed)) throw new Error(`Ended with 8: ${printed}`);
+  });
   const { library, folder, cli, http } = outlets;
   const states = new Map<Version, 'new' | 'stored' | 'removed' | 'returned'>(versions.map((each) => [each, 'new']));
   const hidden = new Set<keyof typeof secrets>();
