@@ -122,7 +122,7 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     await writer.finish();
     const withheldCount = await withheld.finish();
     // A bag has the files that could not be read, too.
-    const { lacking, undecided, ...leftOut } = format.isVerbatim ? { missing: [] } : entries.summary();
+    const { lacking, undecided, ...leftOut } = format.isVerbatim && !publicStore ? { missing: [] } : entries.summary();
     const absent = (reason: string): number => [...entries.all.values()].filter((one) => one.absence === reason).length;
     const counted = {
       format: format.name,

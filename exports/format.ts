@@ -79,7 +79,7 @@ export interface ExportFormat {
   readonly isSearchFeed?: true;
   /** It holds the rows of the catalogue. */
   readonly isTabular?: true;
-  /** It hands on the files as they are stored, also those without a record. */
+  /** Unless it is public, it hands on the files as they are stored, also those without a record. */
   readonly isVerbatim?: true;
   /** It describes meetings, and not records, so it has the catalogue's dates, and a meeting changes with its papers. */
   readonly describesMeetings?: true;
