@@ -78,6 +78,8 @@ export interface HeadingAnnotation extends FactClaim {
   readonly textStart?: number | undefined;
   /** The text of an item that only wraps a decision printed before or after the other items. */
   readonly body?: Span | undefined;
+  /** It is an entry of the table of contents or the bookmarks. If no heading is printed, the span is in the contents. */
+  readonly isListed?: boolean | undefined;
   /** It is an entry of a consent list, which the motion on that list decides. */
   readonly isConsentEntry?: boolean;
   /** All headings of its source before items were divided into their matters. What they close stays closed. */

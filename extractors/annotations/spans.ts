@@ -34,9 +34,9 @@ export function factSpan({ evidence }: { readonly evidence: readonly Span[] }): 
   return hull(evidence);
 }
 
-/** The title, or the heading if the title is printed elsewhere, such as in the agenda. */
-export function headingSpan({ title, heading }: Pick<ItemSegment, 'title' | 'heading'>): Span {
-  return overlap(title, heading) > 0 ? title : heading;
+/** The title, or the heading if that is a number whose title is printed elsewhere, such as in the agenda. */
+export function headingSpan({ title, heading, numberSpan }: ItemSegment): Span {
+  return overlap(title, heading) > 0 || (!numberSpan && heading.end - heading.start <= 1) ? title : heading;
 }
 
 export function itemSpan({ heading, body }: ItemSegment): Span {

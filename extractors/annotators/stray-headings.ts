@@ -2,7 +2,7 @@
 
 import { type Annotation, type HeadingAnnotation, restated, type Source } from '../annotations/annotation.ts';
 import { merge } from '../annotations/merge.ts';
-import { itemSpan, overlap } from '../annotations/spans.ts';
+import { headingSpan, itemSpan, overlap } from '../annotations/spans.ts';
 import type { Annotated } from '../assemble/draft.ts';
 import { outlineOf } from '../assemble/outline.ts';
 import { sentencesIn } from '../text/sentences.ts';
@@ -24,7 +24,8 @@ export function strayHeadings(
   const isWithheld = items.map((item) => touches(withheld, itemSpan(item)));
   const kept = items.flatMap((item, i) => {
     const origin = origins[i];
-    if (!origin || headings.includes(origin) || touches(headings, item.heading)) return [];
+    if (!origin || headings.includes(origin) || touches(headings, headingSpan(item)) || touches(headings, item.heading))
+      return [];
     const isOutside = item.heading.start < first || item.heading.start >= tail.start;
     const isNeeded = isWithheld[i] || (origin.body && touches(decisions, item.body));
     // Without this heading, open and closed text would be one item, and the open text would be withheld too.

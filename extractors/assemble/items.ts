@@ -65,6 +65,8 @@ export function itemHeads(segmented: Segmented, closed: readonly Span[] = []): I
 
 function headOf(segmented: Segmented, item: ItemSegment, index: number): ItemHead {
   const { layout } = segmented;
+  // An item without any text is printed only in the table of contents.
+  const { start, end } = item.heading.start < item.heading.end ? { ...item.heading, end: item.body.end } : item.title;
   return {
     id: item.id,
     number: item.number,
@@ -74,8 +76,8 @@ function headOf(segmented: Segmented, item: ItemSegment, index: number): ItemHea
     title: sliceOf(layout.text, item.title).replace(fileSizeAtEnd, ''),
     ...itemMetaOf(item, segmented),
     sections: item.sections.map((section) => sectionOf(segmented, section)),
-    pageStart: pageAt(layout, item.heading.start),
-    pageEnd: pageAt(layout, Math.max(item.heading.start, item.body.end - 1)),
+    pageStart: pageAt(layout, start),
+    pageEnd: pageAt(layout, Math.max(start, end - 1)),
     confidence: item.confidence,
     evidence: headingEvidence(segmented, item),
   };

@@ -53,7 +53,7 @@ function headingAt(annotation: HeadingAnnotation, text: string): Heading {
   const { amends, values } = annotation;
   if (amends?.role === 'heading') return withLevel(headingAt(amends, text), values?.level);
   const { start, end, from, to = end, number, correctedNumber, title, lead = from, textStart, ...own } = annotation;
-  const heading = { start: Math.min(from, number?.start ?? from), end: to };
+  const heading = { start: Math.min(from, number?.start ?? from), end: from < end ? to : Math.max(from, to) };
   const parsed: Heading = {
     start: Math.min(heading.start, lead),
     number: correctedNumber ?? (number && sliceOf(text, number)),
@@ -63,6 +63,7 @@ function headingAt(annotation: HeadingAnnotation, text: string): Heading {
     level: own.level,
     confidence: own.confidence,
     ...(textStart !== undefined && { textStart: Math.max(heading.start, textStart) }),
+    ...(own.isListed && { isListed: true }),
     body: own.body,
   };
   return withLevel(parsed, values?.level);

@@ -22,6 +22,7 @@ import { partedAtHeads } from './inner-heads.ts';
 import { levelled } from './level.ts';
 import { lineOf } from './lines.ts';
 import type { ColumnBand, Furniture, FurnitureKind, Layout, Line, PagePart, PageStamp } from './model.ts';
+import { confirmedContents } from './outline/outline.ts';
 import { withRecurringHeadings } from './recurring-headings.ts';
 import { type Row, rowsOf } from './rows.ts';
 import { withPrintedWidths } from './scans/layer-widths.ts';
@@ -68,7 +69,7 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
   const blocks = withRecurringHeadings(partedAtHeads(pages, withoutFillers(pages, kept)));
   markContents(blocks, pages.length);
   const hidden = hiddenWords(pdfPages, memoised(readWords));
-  return {
+  const layout = {
     info,
     pdfPages,
     pages,
@@ -79,6 +80,8 @@ export function layOut({ info, pages: pdfPages }: ReadDocument & Pick<Layout, 'i
     hidden,
     ...writeCanonical(blocks, furniture),
   };
+  for (const { row } of confirmedContents(layout)) for (const block of row?.blocks ?? []) block.contents = true;
+  return layout;
 }
 
 function indexLines(page: PageModel, words: readonly Word[], { between }: PagePart): Furniture[] {

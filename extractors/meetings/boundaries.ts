@@ -6,6 +6,7 @@ import { isEarlierAndCited, isEnclosedInAgenda, isEnclosure, isOlder } from './e
 import { hasProceedings } from './front-matter.ts';
 import { firstHeader, type Header, headerAt, isItemTitle, isNumberedItem } from './headers.ts';
 import { withoutInnerHeadings } from './inner-headings.ts';
+import { outsideListedItems } from './listed-items.ts';
 import { withRecurring } from './merge.ts';
 import { installedModel } from './model/installed.ts';
 import type { SplitModel } from './model/linear.ts';
@@ -61,7 +62,8 @@ export function firstOpeningRow(layout: Layout): number {
 function contentsOf(layout: Layout): Contents {
   const known = cache.get(layout);
   if (known) return known;
-  const { headers, isPacket, suspected } = findHeaders(rowTextOf(layout), installedModel());
+  const text = rowTextOf(layout);
+  const { headers, isPacket, suspected } = outsideListedItems(findHeaders(text, installedModel()), text, layout);
   const later = startsOf(layout, headers.slice(1));
   const contents = {
     firstRow: headers[0]?.from ?? 0,

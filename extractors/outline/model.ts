@@ -29,6 +29,8 @@ export interface ItemSegment {
   readonly body: Span;
   readonly sections: SectionSegment[];
   readonly confidence: number;
+  /** It is an entry of the document's table of contents or bookmarks. */
+  readonly isListed?: boolean | undefined;
 }
 
 export interface Segmented {

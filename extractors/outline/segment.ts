@@ -13,13 +13,15 @@ import type { Candidate, Heading } from './headings/heading.ts';
 import { restatedHeadings, sessionDividers } from './headings/item-references.ts';
 import { listedAttachments, repeatedHeadings } from './headings/repeated-headings.ts';
 import { votesAsHeadings } from './headings/vote-lines.ts';
-import { itemsUnder } from './items.ts';
+import { type ItemHeading, itemsUnder } from './items.ts';
 import { expectedKindOf } from './kind/expected.ts';
-import type { ItemSegment, Segmented } from './model.ts';
+import type { Segmented, SourceText } from './model.ts';
 import { withOcrAlternatives } from './numbering/ocr-alternatives.ts';
 import { leadStarts } from './outline/lead-lines.ts';
+import { listedItems } from './outline/listed-items.ts';
 import { outlineOf } from './outline/outline.ts';
 import { unheadedItems } from './outline/unheaded-items.ts';
+import { unlistedLevels } from './outline/unlisted-headings.ts';
 import type { PreparedText } from './prepared-text.ts';
 import { labelRole, sectionLabel } from './sections/labels.ts';
 import { columnRoles } from './tables/column-roles.ts';
@@ -30,29 +32,34 @@ import { segmentThresholds as t } from './thresholds.ts';
 export function segment(prepared: PreparedText): Segmented {
   const { layout, folded, lexicon } = prepared;
   const columns = columnRoles(layout, folded, lexicon);
-  const { open, announced, titles, days } = openCandidates(layout, folded, lexicon, columns);
-  const furtherHeads = laterMeetingBlocks(layout);
-  const decisive = decisiveBlocks(layout, folded, lexicon);
   const source = { layout, folded, lexicon };
-  const marks = { open, furtherHeads, decisive };
+  const all = withDocketNumbers(layout, folded, lexicon, candidatesOf(layout, folded, lexicon));
+  const { open, announced, titles, days } = openCandidates(source, all, columns);
+  const furtherHeads = laterMeetingBlocks(layout);
+  const marks = { open, furtherHeads, decisive: decisiveBlocks(layout, folded, lexicon) };
   const labelled = appendedFrom(layout, folded, lexicon, marks);
-  const appended = Math.min(labelled, boundFrom(source, marks, labelled));
+  const paper = Math.min(labelled, boundFrom(source, marks, labelled));
   const { headings: outline, margin } = outlineOf({
     source,
     candidates: withOcrAlternatives(
       layout,
-      open.filter(({ at }) => at < appended),
+      open.filter(({ at }) => at < paper),
     ),
     titles: [...titles],
     blockCount: layout.blocks.length,
   });
+  const proposed = itemHeadings(source, outline);
+  const listed = furtherHeads.length > 0 ? [] : listedItems(source, all, proposed);
+  const lastListed = layout.blocks.findIndex(({ end }) => end > (listed.findLast(hasText)?.heading.start ?? Infinity));
+  const appended = paper > lastListed ? paper : Infinity;
   const tail = Math.min(
-    tailStart(layout, folded, lexicon, outline.at(-1)?.candidate.at ?? 0, appended),
+    tailStart(layout, folded, lexicon, Math.max(lastListed, outline.at(-1)?.candidate.at ?? 0), appended),
     layout.blocks[appended]?.start ?? layout.bodyEnd,
   );
-  const headings = outline.filter(({ candidate }) => candidate.heading.start < tail);
+  const guessed = proposed.filter(({ heading }) => heading.start < tail);
+  const headings = listed.length > 0 ? withUnlisted(listed, guessed, tail, source) : guessed;
   const items = headings.length
-    ? itemsOf(layout, folded, lexicon, headings, tail, days, columns)
+    ? itemsUnder(headings, tail, { ...source, days, columns })
     : unheadedItems(layout, folded, lexicon, tail);
   const head = { start: 0, end: items[0]?.heading.start ?? tail };
   return {
@@ -61,7 +68,7 @@ export function segment(prepared: PreparedText): Segmented {
     head,
     announced: [...layout.blocks.filter((block) => block.contents), ...announcedBlocks(layout, announced)],
     items,
-    outlineMargin: margin,
+    outlineMargin: listed.length > 0 ? 1 : margin,
     furtherHeads,
     appendedFrom: layout.blocks[appended]?.start ?? layout.bodyEnd,
     tail: { start: tail, end: layout.bodyEnd },
@@ -92,8 +99,8 @@ interface OpenCandidates {
 }
 
 /** All that looks like a heading, without what is known to be none of an item. */
-function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, columns: ColumnRoles): OpenCandidates {
-  const all = withDocketNumbers(layout, folded, lexicon, candidatesOf(layout, folded, lexicon));
+function openCandidates(source: SourceText, all: readonly Candidate[], columns: ColumnRoles): OpenCandidates {
+  const { layout, folded, lexicon } = source;
   const votes = votesAsHeadings(folded, lexicon, all);
   const announced = announcedCandidates(layout, folded, lexicon, all);
   const days = bodyDays(layout, folded, lexicon);
@@ -105,7 +112,7 @@ function openCandidates(layout: Layout, folded: string, lexicon: Lexicon, column
   const restated = restatedHeadings(folded, all, decisiveBlocks(layout, folded, lexicon));
   const dropped = [
     restated,
-    sessionDividers({ layout, folded, lexicon }, all),
+    sessionDividers(source, all),
     announced,
     labels,
     titles,
@@ -165,17 +172,25 @@ function firstTextAt(layout: Layout): number {
   return at < 0 ? Infinity : at;
 }
 
-function itemsOf(
-  layout: Layout,
-  folded: string,
-  lexicon: Lexicon,
-  headings: readonly Heading[],
+const hasText = ({ heading }: ItemHeading): boolean => heading.start < heading.end;
+
+/** Items without text at the end of the list stand where the closing begins. */
+function withUnlisted(
+  listed: readonly ItemHeading[],
+  guessed: readonly ItemHeading[],
   tail: number,
-  days: BodyDays,
-  columns: ColumnRoles,
-): ItemSegment[] {
+  source: SourceText,
+): ItemHeading[] {
+  const atEnd = { start: tail, heading: { start: tail, end: tail } };
+  return [
+    ...listed.map((each) => (each.start > tail ? { ...each, ...atEnd } : each)),
+    ...Array.from(unlistedLevels(guessed, listed, source), ([each, level]) => ({ ...each, level })),
+  ].sort((a, b) => a.heading.start - b.heading.start);
+}
+
+function itemHeadings({ layout, folded, lexicon }: SourceText, headings: readonly Heading[]): ItemHeading[] {
   const starts = leadStarts(layout, folded, lexicon, headings);
-  const found = headings.map(({ candidate, level, confidence }, i) => ({
+  return headings.map(({ candidate, level, confidence }, i) => ({
     start: starts[i] ?? candidate.heading.start,
     number: numberText(layout.text, candidate),
     numberSpan: candidate.number,
@@ -184,7 +199,6 @@ function itemsOf(
     level,
     confidence,
   }));
-  return itemsUnder(found, tail, { layout, folded, lexicon, days, columns });
 }
 
 function numberText(text: string, { mark, number }: Candidate): string | null {

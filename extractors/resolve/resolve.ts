@@ -8,6 +8,7 @@ import { resolveClosures } from './closures.ts';
 import { resolveDecisions } from './decisions/decisions.ts';
 import { resolveFields } from './fields.ts';
 import { resolveHeadings } from './headings/headings.ts';
+import { atTheirItems } from './headings/listed.ts';
 import { admitted, withRegions } from './regions/admission.ts';
 import { resolveVotes, untalliedVotes } from './votes/votes.ts';
 
@@ -18,7 +19,7 @@ export function resolve(given: Tagging): Annotation[] {
   const tagging = withRegions(given);
   const attendees = admitted(resolveAttendees(tagging), tagging);
   const headings = admitted(resolveHeadings(tagging), tagging);
-  const outlined = { ...tagging, headings: headings.facts };
+  const outlined = { ...tagging, headings: atTheirItems(headings.facts) };
   const votes = admitted(resolveVotes({ ...outlined, attendees: attendees.facts }), tagging);
   const decisions = admitted(resolveDecisions({ ...outlined, votes: votes.facts }), tagging);
   const moved = untalliedVotes(decisions.facts, { ...outlined, votes: votes.facts });

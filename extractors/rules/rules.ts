@@ -22,9 +22,7 @@ import { approvalStatusOf } from './meeting/meeting-kind.ts';
 
 /** Pure. */
 export function applyRules(outlined: Segmented): Annotated {
-  const extract = asExtract(outlined);
-  // Without a number, the heading of an extract may be the head of a list.
-  const printed = extract.extract && extract.items[0]?.number ? extract : (asBareList(outlined) ?? extract);
+  const printed = outlined.items.some(({ isListed }) => isListed) ? outlined : asExtractOrList(outlined);
   const header = headerOf(printed);
   const segmented = withEnclosureLines(withUnheadedDecisions(printed, header.context));
   const history = segmented.items
@@ -56,6 +54,12 @@ export function applyRules(outlined: Segmented): Annotated {
   };
 }
 
+function asExtractOrList(outlined: Segmented): Segmented {
+  const extract = asExtract(outlined);
+  // Without a number, the heading of an extract may be the head of a list.
+  return extract.extract && extract.items[0]?.number ? extract : (asBareList(outlined) ?? extract);
+}
+
 /** `printed` lacks the items that only wrap a decision. */
 function headingAnnotations({ items, layout }: Segmented, printed: Segmented): HeadingAnnotation[] {
   const previousEnds = new Map(printed.items.map(({ heading }, i) => [heading, printed.items[i - 1]?.body.end]));
@@ -67,6 +71,7 @@ function headingAnnotations({ items, layout }: Segmented, printed: Segmented): H
       ...{ ...hull([span]), role: 'heading', source: 'rules', rule: 'item-chain', confidence, inOrder: true },
       ...{ from: heading.start, to: heading.end, number: numberSpan, level, lead: previousEnds.get(heading) },
       ...(isMisread && { correctedNumber: number }),
+      ...(item.isListed && { isListed: true }),
       ...(span !== title && { title }),
       ...(body.start < heading.end && { textStart: body.start }),
       ...(!previousEnds.has(heading) && { body }),

@@ -79,9 +79,10 @@ function lineHead(line: Span, segmented: Segmented): MeetingHead | null {
   if (/\p{L}\.$/u.test(printed)) return null;
   const [date, another] = headDatesIn(segmented, line, true).filter(({ iso }) => iso);
   if (!date || another) return null;
+  const time = /^,? (?:\p{L}{2}\.? )?\d\d?:\d\d$/u.exec(folded.slice(date.span.end, line.end))?.[0] ?? '';
   const [before, after] = [
     { start: line.start, end: date.span.start },
-    { start: date.span.end, end: line.end },
+    { start: date.span.end + time.length, end: line.end },
   ];
   const leads = before.end <= before.start;
   const name = leads ? after : before;

@@ -9,6 +9,7 @@ import { textKey } from '#extractors/annotations/quotes.ts';
 import type { MeetingHead } from '#extractors/annotations/regions.ts';
 import { byStart, disjoint, hull, itemIndexAt, itemSpan, spansIn } from '#extractors/annotations/spans.ts';
 import { pageEvidenceOf } from '#extractors/layout/evidence.ts';
+import { headsPeople } from '#extractors/outline/headings/header-labels.ts';
 import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
 import { memoised } from '#extractors/text/memoised.ts';
 import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
@@ -120,17 +121,24 @@ export function historyOf(item: ItemSegment, segmented: Segmented, meeting: This
   });
 }
 
-/** Whether a span starts under a decision label that names the day of this meeting, and no other body. */
+/**
+ * Whether a span starts under a decision label that names the day of this meeting, and no other body. The day may be all
+ * that stands below the label, with the absentees between it and the decision.
+ */
 export function isUnderDatedLabel({ start }: Span, segmented: Segmented, meeting: ThisMeeting): boolean {
   const { items, extract } = segmented;
-  const { role, heading } =
-    items[itemIndexAt(segmented, start)]?.sections.findLast((each) => each.heading && each.heading.start <= start) ??
-    {};
-  if (role !== 'decision' || !heading) return false;
+  const [nearest, above] = (items[itemIndexAt(segmented, start)]?.sections ?? [])
+    .filter((each) => each.heading && each.heading.start <= start)
+    .toReversed();
+  const isBelowAbsentees =
+    nearest?.heading && headsPeople(sliceOf(segmented.folded, nearest.heading), segmented.lexicon);
+  const { role, heading, body } = (isBelowAbsentees ? above : nearest) ?? {};
+  if (role !== 'decision' || !heading || !body) return false;
   if (extract?.head) return overlaps(extract.label, heading);
   const isOwn = (head: MeetingHead): boolean =>
     head.date !== null && head.date === meeting.meetingDate && !(head.body && isOtherBody(head, segmented, meeting));
-  return meetingHeads(heading, segmented).some(isOwn);
+  const below = meetingHeads(body, segmented).filter((head) => isBelowAbsentees && head.start === body.start);
+  return [...meetingHeads(heading, segmented), ...below].some(isOwn);
 }
 
 /** Compares stems, since "Byrådet" is also "Vrå Byråd". An unknown body may be this one. */

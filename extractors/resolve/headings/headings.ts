@@ -4,7 +4,9 @@ import type { HeadingAnnotation } from '#extractors/annotations/annotation.ts';
 import type { Tagging } from '#extractors/tagger/decode/choice.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { consentEntriesAreItems } from './consent.ts';
+import { listTakesNoDecision } from './inner-lists.ts';
 import { linkedFileIsNoItem } from './links.ts';
+import { listedEntriesAreItems } from './listed.ts';
 import { headerIsNoItem } from './lists.ts';
 import { marginHeads } from './margin-headings.ts';
 import { seriesIsWhole, sureHeadingStands } from './matters.ts';
@@ -54,6 +56,8 @@ export const headingConstraints: Constraints<HeadingAnnotation, Outline> = {
   itemStartsWithFileNumber,
   itemStartsWithRow,
   titleEndsBeforeResult,
+  listTakesNoDecision,
+  listedEntriesAreItems,
 };
 
 /** These divide an item into its matters, or move some of its text to the next. */

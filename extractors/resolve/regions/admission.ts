@@ -66,6 +66,7 @@ export function admitted<A extends FactAnnotation>({ facts, dropped }: Resolved<
 
 export function regionAdmits<A extends FactAnnotation>(facts: readonly A[], tagging: Tagging): A[] {
   return facts.flatMap((each) => {
+    if (each.role === 'heading' && each.isListed) return [each];
     const passages = admittedParts(each.role, passagesOf(each), tagging);
     if (!passages) return [each];
     return passages.length > 0 ? [{ ...each, ...hull(passages), passages }] : [];
