@@ -90,6 +90,7 @@ function headingAt(at: number, key: string, page: PageText, { text }: Layout, se
   const [lead, rest] = [text.slice(startOf(line), start), text.slice(last + 1, endOf(lastLine))];
   if (lead.length > t.leadChars || /\p{L}$/u.test(lead) || (/\p{L}/u.test(lead) && !/\d/u.test(lead) && !line.bold))
     return null;
+  if (/[.·…]{4}/u.test(rest)) return null;
   const found = { from: startOf(line), line, start };
   const isShort = length < key.length || search.mayBeCut;
   if (!isShort && !/[\p{L}\p{N}]/u.test(rest)) return { ...found, end: endOf(lastLine) };

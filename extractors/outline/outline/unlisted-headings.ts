@@ -42,7 +42,7 @@ export function unlistedLevels<G extends Guess>(
     // Between the labels of one item, headings only divide its text.
     const isDivided =
       decided.filter(({ number }) => number || opensWithMatter).length > 1 ||
-      (hasCases ? decided.length === 0 : inner.length > 0 && labelsIn(text).length === 0);
+      (hasCases ? decided.at(-1) !== inner.at(-1) : inner.length > 0 && labelsIn(text).length === 0);
     let above: Guess = item;
     for (const guess of inner)
       if (fillsGap(guess, above, next, source)) {

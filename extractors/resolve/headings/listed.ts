@@ -12,13 +12,15 @@ export function listedEntriesAreItems(headings: readonly Heading[], outline: Out
   const items = outline.items
     .filter(({ isListed }) => isListed)
     .map((item) => ({ ...item, start: item.heading.start }));
-  const guesses = headings.map((reading) => ({
-    reading,
-    heading: { start: reading.from, end: reading.end },
-    title: reading,
-    number: reading.number && sliceOf(outline.layout.text, reading.number),
-    level: reading.level,
-  }));
+  const guesses = headings
+    .filter(({ from, end }) => from < end)
+    .map((reading) => ({
+      reading,
+      heading: { start: reading.from, end: reading.end },
+      title: reading,
+      number: reading.number && sliceOf(outline.layout.text, reading.number),
+      level: reading.level,
+    }));
   return [
     ...listed.map(({ rule: _rule, inOrder: _inOrder, ...heading }): Heading => ({ ...heading, source: 'tagger' })),
     ...Array.from(unlistedLevels(guesses, items, outline), ([{ reading }, level]) =>
