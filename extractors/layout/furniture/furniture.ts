@@ -187,7 +187,7 @@ function isLabel({ line, row }: EdgeLine, kin: readonly EdgeLine[], inBody: read
   const isAlike = (other: Line) =>
     Math.abs(other.size - line.size) <= t.sameSizePt && Math.abs(other.box[0] - line.box[0]) < t.indentPt;
   const headsText = ({ line: label, below }: EdgeLine) =>
-    (label.bold || 2 * kin.length < pages) &&
+    (label.bold || openingLabels.has(label.text.toLowerCase())) &&
     below?.bold === false &&
     isAlike(below) &&
     below.baseline - label.baseline < t.headingPitchEm * label.size;
