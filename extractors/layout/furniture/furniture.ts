@@ -167,14 +167,16 @@ function isAmountInRow({ line, row: [first] }: EdgeLine, found: ReadonlyMap<Line
 }
 
 /** Of all languages, since layout runs before the language is known. */
-const decisionLabels = new Set(
+const sectionLabels = new Set(
   lexicons.flatMap(({ language }) =>
-    language.sections.labels.flatMap(([role, all]) => (role === 'decision' ? all : [])),
+    language.sections.labels.flatMap(([role, all]) =>
+      ['background', 'recommendation', 'decision'].includes(role) ? all : [],
+    ),
   ),
 );
 
 /**
- * A label happens to be the first line of some pages. It is the word for a decision, or stands as often in the midst of
+ * A label happens to be the first line of some pages. It is the word for a section, or stands as often in the midst of
  * others, or there in the same type and place, or always directly above its text. A longer heading is repeated on purpose.
  */
 function isLabel({ line, row }: EdgeLine, kin: readonly EdgeLine[], inBody: readonly Line[], pages: number): boolean {
@@ -183,11 +185,12 @@ function isLabel({ line, row }: EdgeLine, kin: readonly EdgeLine[], inBody: read
   if (twins.length >= kin.length) return true;
   const isShort = line.words.length <= t.labelWords && /^\p{Lu}\p{L}{2}/u.test(line.text);
   if (!isShort || row.length > 1 || kin.length >= pages) return false;
-  if (decisionLabels.has(line.text.toLowerCase().replace(/:$/u, '')) && 2 * kin.length < pages) return true;
+  const isKnown = sectionLabels.has(line.text.toLowerCase().replace(/:$/u, ''));
+  if (isKnown && 2 * kin.length < pages) return true;
   const isAlike = (other: Line) =>
     Math.abs(other.size - line.size) <= t.sameSizePt && Math.abs(other.box[0] - line.box[0]) < t.indentPt;
   const headsText = ({ line: label, below }: EdgeLine) =>
-    (label.bold || openingLabels.has(label.text.toLowerCase())) &&
+    (label.bold || isKnown) &&
     below?.bold === false &&
     isAlike(below) &&
     below.baseline - label.baseline < t.headingPitchEm * label.size;

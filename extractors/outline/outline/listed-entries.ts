@@ -43,6 +43,8 @@ export function levelsOf(outline: readonly OutlineEntry[], source: SourceText): 
     if (level.filter(isLabel).length > labelShare * level.length) break;
     const own = named.filter((each) => each.depth === depth);
     const isNumbered = 2 * own.filter(({ mark }) => mark).length >= own.length;
+    // A bookmark such as "Summary" among titles without numbers may be an item or a label.
+    if (!isNumbered && level.some((each) => !each.row && isLabel(each))) break;
     const isHeader = (each: Entry): boolean =>
       !each.mark && ((!each.row && (isNumbered || !each.printed)) || headsPeople(titleOf(each), lexicon));
     const first = own.find((each) => !isHeader(each));
