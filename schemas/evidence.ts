@@ -12,6 +12,9 @@ export const evidence = z.strictObject({
 });
 export type Evidence = z.infer<typeof evidence>;
 
+/** False for the place where an item without a printed heading begins. */
+export const hasWords = ({ start, end }: Pick<Evidence, 'start' | 'end'>): boolean => start < end;
+
 export const evidenceList = z.array(evidence);
 
 export const confidence = z.number().min(0).max(1).describe('estimated probability that the fact is correct, 0..1');

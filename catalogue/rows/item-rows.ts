@@ -1,5 +1,6 @@
 // Builds the item, section and attachment rows.
 
+import { hasWords } from '#schemas/evidence.ts';
 import type { Attachment, Item, MinutesRecord } from '#schemas/record.ts';
 import { mentionsOf } from '../facets/mentions.ts';
 import { ownMeasureOf } from '../links/measures.ts';
@@ -49,7 +50,7 @@ export function itemRow(
     page_start: item.pageStart,
     page_end: item.pageEnd,
     confidence: item.confidence,
-    ...placeOf(item.evidence),
+    ...placeOf(item.evidence.filter(hasWords)),
     keywords: JSON.stringify(keywords ?? []),
     mentioned_people: JSON.stringify(mentions.people),
     mentioned_organizations: JSON.stringify(mentions.organizations),

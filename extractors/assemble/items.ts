@@ -4,6 +4,7 @@ import type { Item } from '#schemas/record.ts';
 import { type HeadingAnnotation, originalOf, ruleOf } from '../annotations/annotation.ts';
 import { itemSpan, overlap, sharedLength } from '../annotations/spans.ts';
 import { evidenceOf, pageAt, pageEvidenceOf } from '../layout/evidence.ts';
+import type { Layout } from '../layout/model.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../outline/model.ts';
 import type { ThisMeeting } from '../parse/history/history.ts';
 import { fileSizeAtEnd } from '../parse/items/file-size.ts';
@@ -86,7 +87,18 @@ function headOf(segmented: Segmented, item: ItemSegment, index: number): ItemHea
 /** Of the heading; where that is a number alone, also of its title, which stands in the agenda above. */
 function headingEvidence({ layout }: Segmented, { heading, title }: ItemSegment): Item['evidence'] {
   const inside = title.start >= heading.start && title.end <= heading.end;
-  return [heading, ...(inside ? [] : [title])].flatMap((span) => evidenceOf(layout, span, ''));
+  const own = evidenceOf(layout, heading, '');
+  return [...(own.length > 0 ? own : pointAt(layout, heading.end)), ...(inside ? [] : evidenceOf(layout, title, ''))];
+}
+
+/** An item without a heading begins with empty evidence, because its text, which may be closed, starts there. */
+function pointAt(layout: Layout, offset: number): Item['evidence'] {
+  const next = layout.blocks.find(({ end }) => end > offset);
+  const block = next ?? layout.blocks.at(-1);
+  const place = block && evidenceOf(layout, block, '').at(next ? 0 : -1);
+  if (!place) return [];
+  const [x, y, , height] = place.box;
+  return [{ ...place, box: [x, next ? y : y + height, 0, 0], start: offset, end: offset }];
 }
 
 function sectionOf(segmented: Segmented, section: SectionSegment): Item['sections'][number] {

@@ -2,7 +2,7 @@
 
 import type { Issue } from '#schemas/codes.ts';
 import { isConfirmed } from '#schemas/confirmation.ts';
-import type { Evidence } from '#schemas/evidence.ts';
+import { type Evidence, hasWords } from '#schemas/evidence.ts';
 import type { Attachment, Item } from '#schemas/item.ts';
 import type { Decision, Meeting } from '#schemas/record.ts';
 import type { MinutesFacts } from '../assemble/facts.ts';
@@ -49,7 +49,7 @@ function cited<Fact extends Pick<Item, 'evidence' | 'typed'>>(
 ): CitedFact[] {
   return facts.map((fact, i) => ({
     path: `${path}/${i}`,
-    evidence: fact.evidence,
+    evidence: fact.evidence.filter(hasWords),
     quotes: fact.typed ? [] : quotesOf(fact),
   }));
 }

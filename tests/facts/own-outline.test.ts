@@ -60,7 +60,7 @@ describe('a table of contents', () => {
       'Salg af færgen (rejected)',
       'Kran (adopted)',
     ]);
-    expect(record.items.map(({ pageStart, evidence }) => [pageStart, evidence[0]?.page])).toEqual(
+    expect(record.items.map(({ pageStart, evidence }) => [pageStart, evidence.at(-1)?.page])).toEqual(
       [3, 4, 5, 6].map((page) => [page, 2]),
     );
     expect(record.items[1]?.sections.map(({ role }) => role)).toEqual(['background', 'recommendation', 'decision']);

@@ -1,7 +1,7 @@
 // Decides which text of a record is closed.
 import type { Closure } from '#schemas/closure.ts';
-import type { Evidence } from '#schemas/evidence.ts';
-import type { MinutesRecord } from '#schemas/record.ts';
+import { type Evidence, hasWords } from '#schemas/evidence.ts';
+import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { uncheckedPages } from './unchecked.ts';
 import type { Reason } from './withheld.ts';
 
@@ -12,6 +12,10 @@ export function isClosedDocument({ supplied }: MinutesRecord, closures: readonly
   return supplied?.restricted === true || closures.some(({ scope }) => scope === 'document');
 }
 
+/** False for an item that is printed only in the table of contents. */
+export const hasText = ({ evidence: [first], sections }: Item): boolean =>
+  !first || hasWords(first) || sections.length > 0;
+
 /** Returns a test for evidence that lies in closed text or on an unchecked page. Text belongs to the last heading before it. */
 export function closedTextTest(
   record: MinutesRecord,
@@ -20,7 +24,7 @@ export function closedTextTest(
 ): (place: Pick<Evidence, 'start' | 'end' | 'page'>) => boolean {
   const { items, review } = record;
   const unchecked = uncheckedPages(record);
-  const headings = [...Map.groupBy(items, ({ evidence }) => evidence[0]?.start ?? Infinity)]
+  const headings = [...Map.groupBy(items.filter(hasText), ({ evidence }) => evidence[0]?.start ?? Infinity)]
     .map(([start, group]) => ({
       start,
       page: group[0]?.pageStart ?? 1,
@@ -28,7 +32,7 @@ export function closedTextTest(
     }))
     .sort((a, b) => a.start - b.start);
   // A closure without items began after the last one, and covers what is appended.
-  const last = items.at(-1)?.sections.at(-1)?.evidence.at(-1);
+  const last = items.findLast(hasText)?.sections.at(-1)?.evidence.at(-1);
   if (last !== undefined && closures.some((closure) => closure.items.length + closure.suspectedItems.length === 0))
     headings.push({ start: last.end, page: last.page, closed: true });
   const signatures = [...Object.values(record.meeting.evidence), ...record.attendance.map(({ evidence }) => evidence)]

@@ -3,6 +3,9 @@
 import type { MinutesFacts } from '#extractors/assemble/facts.ts';
 import { evidenceOf } from '#extractors/layout/evidence.ts';
 import type { FurnitureKind, Layout } from '#extractors/layout/model.ts';
+import { confirmedContents } from '#extractors/layout/outline/outline.ts';
+import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
+import { overlaps, type Span } from '#extractors/text/span.ts';
 import type { Closure } from '#schemas/closure.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 import { type Finding, Findings } from './findings.ts';
@@ -30,9 +33,11 @@ export function withClosures<Record extends Scanned>(
 /** The same record, and where its closed sessions end. */
 export function scanRecord<Record extends Scanned>(
   record: Record,
-  { segmented: { layout }, closings }: ScannedFacts,
+  { segmented, closings }: ScannedFacts,
 ): RecordScan<Record> {
-  const { found, open, ends } = scan({ ...sourceOf(record, layout.text), stamps: stampsOf(layout), layout, closings });
+  const { layout } = segmented;
+  const printed = { stamps: stampsOf(layout), listed: listedIn(segmented), layout, closings };
+  const { found, open, ends } = scan({ ...sourceOf(record, layout.text), ...printed });
   const closed = new Set(found.flatMap(({ items }) => items));
   const suspected = new Set(found.flatMap(({ suspectedItems }) => suspectedItems));
   const marked = {
@@ -55,6 +60,12 @@ export function closuresOf(record: MinutesRecord, text: string | null): Closure[
     record.closures ??
     scan(sourceOf(record, text)).found.map(({ span: _span, ...closure }) => ({ ...closure, evidence: [] }))
   );
+}
+
+function listedIn({ items, layout }: Segmented): Map<string, Span | undefined> {
+  const rowOf = ({ title }: ItemSegment): Span | undefined =>
+    confirmedContents(layout).find(({ row, printed }) => row && overlaps(printed ?? row.title, title))?.row?.title;
+  return new Map(items.flatMap((item) => (item.isListed ? [[item.id, rowOf(item)] as const] : [])));
 }
 
 /** Furniture that speaks of the text on its own page, not of the whole document. */

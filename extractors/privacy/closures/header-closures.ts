@@ -30,7 +30,13 @@ export function scanHeader(source: Source, findings: Findings): void {
     folded: fold(match[0]),
   }));
   const titles = source.record.items.map((item) => ({ item, prefix: fold(item.title).slice(0, titlePrefix) }));
-  const titled = lines.map(({ folded }) => {
+  const rows = source.record.items.flatMap((item) => {
+    const row = source.listed?.get(item.id);
+    return row ? { ...row, item } : [];
+  });
+  const rowsIn = (line: Span): typeof rows => rows.filter((row) => overlaps(row, line));
+  const titled = lines.map(({ folded, ...line }) => {
+    if (rowsIn(line).length > 0) return rowsIn(line).map(({ item }) => item);
     const entry = folded.replace(entryNumber, '');
     const isListed = (prefix: string): boolean =>
       entry === folded ? entry.slice(0, titlePrefix) === prefix : entry.includes(prefix);
@@ -44,7 +50,8 @@ export function scanHeader(source: Source, findings: Findings): void {
     if (index === first) beforeAgenda = findings.active;
     const number = entryNumber.exec(line.folded)?.[1];
     const numbered = source.record.items.filter((item) => item.number === number);
-    if (index > last && last >= 0 && isEmptyGroup(source, line, titled.flat(), findings))
+    if (rowsIn(line).length > 0) for (const row of rowsIn(line)) scanRow(source, row, row.item.id, findings);
+    else if (index > last && last >= 0 && isEmptyGroup(source, line, titled.flat(), findings))
       findings.add('part', line, [], itemsAfter(source, titled.flat()));
     else if (index < first || index > last) scanHeaderLine(source, line, findings);
     else scanAgendaLine(source, line, numbered.length === 1 ? numbered : (titled[index] ?? []), findings);
@@ -124,6 +131,16 @@ function scanHeaderLine(source: Source, line: Span, findings: Findings): void {
 /** "Saksnr | Innhold | Lukket" */
 function isColumnTitle(cell: string, row: string): boolean {
   return row.split('\t').length > 2 && !/[\d:]/u.test(row) && wholeIn(accessPhrases('ambiguous'), fold(cell)) !== null;
+}
+
+/** A mark on a row of the contents is about that item, even if its heading lacks the mark. */
+function scanRow({ text, record }: Source, { start, end }: Span, id: string, findings: Findings): void {
+  const signal = signalOf(text.slice(start, end), record.language, 'title');
+  findings.enter(id);
+  if (signal === null || signal.kind === 'closing') return;
+  if (isOpening(signal)) findings.reopen();
+  else if (signal.kind === 'mention') findings.add('item', { start, end }, [], [id]);
+  else findings.add('item', { start, end }, [id]);
 }
 
 function scanAgendaLine(source: Source, line: Span, items: readonly ScannedItem[], findings: Findings): void {

@@ -172,11 +172,12 @@ function hasNoSubject({ source, entry }: Scan): boolean {
 function applyTitle({ source, entry: { item, heading }, findings, content, isMotion }: Scan, title: Signal): void {
   const hasSubItems = source.record.items.some(({ parent }) => parent === item.id);
   const isNumbered = /\d/u.test(item.number ?? '');
+  const isEntry = isNumbered || source.listed?.has(item.id);
   // The outline may have taken the heading of a part for an item.
   const isPartHeading =
     title.kind === 'closed-part'
-      ? !isNumbered || (!hasSubItems && (title.bare || title.at === 0))
-      : !isNumbered && content.length === 0 && title.kind !== 'item-marker';
+      ? !isEntry || (!hasSubItems && (title.bare || title.at === 0))
+      : !isEntry && content.length === 0 && title.kind !== 'item-marker';
   if (isMotion || (isPartHeading && title.kind === 'closed-part')) findings.beginAnnounced();
   if (isMotion) {
     const session = findings.close('session', heading);

@@ -49,6 +49,8 @@ export interface Source {
   readonly items: readonly ItemText[];
   readonly stamps: readonly Stamp[];
   readonly layout?: Layout;
+  /** The ids of the items that the table of contents or the bookmarks list, each with its row of the contents. */
+  readonly listed?: ReadonlyMap<string, Span | undefined>;
   readonly closings?: readonly ClosedAnnotation[];
 }
 

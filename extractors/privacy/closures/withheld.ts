@@ -1,6 +1,7 @@
 // Decides which items of a record are withheld from the public.
 
 import type { Closure } from '#schemas/closure.ts';
+import { hasWords } from '#schemas/evidence.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 import type { Scanned, ScannedItem } from './source.ts';
 
@@ -53,7 +54,8 @@ export function withheldOnward({ items }: Pick<Scanned, 'items'>, closures: read
  *                                   BUS SHELTER             ← follows CLAIMS
  */
 function mayContinue(closed: ScannedItem, next: ScannedItem, byId: ReadonlyMap<string, ScannedItem>): boolean {
-  if (next.public === true || !breaksNumbering(closed, next)) return false;
+  const isListed = next.evidence[0] !== undefined && !hasWords(next.evidence[0]);
+  if (next.public === true || isListed || !breaksNumbering(closed, next)) return false;
   let sibling: ScannedItem | undefined = closed;
   while (sibling && sibling.parent !== next.parent) sibling = byId.get(sibling.parent ?? '');
   return breaksNumbering(sibling ?? closed, next);

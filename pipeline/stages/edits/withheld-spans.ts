@@ -3,11 +3,12 @@ import { wordsAt } from '#extractors/annotations/anchor.ts';
 import { hull } from '#extractors/annotations/spans.ts';
 import type { Layout } from '#extractors/layout/model.ts';
 import { isInRange, positionOfLine, positionOfPlace } from '#extractors/meetings/position.ts';
-import { isClosedDocument } from '#extractors/privacy/closures/closed-text.ts';
+import { hasText, isClosedDocument } from '#extractors/privacy/closures/closed-text.ts';
 import { pagesOf } from '#extractors/privacy/closures/unchecked.ts';
 import { withheldItems } from '#extractors/privacy/closures/withheld.ts';
 import type { Span } from '#extractors/text/span.ts';
 import type { MeetingRange } from '#schemas/edits/input.ts';
+import { hasWords } from '#schemas/evidence.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 
 /** The runs of lines in `layout` that `record`, which covered `range`, withheld. `except` are ids of items. */
@@ -26,7 +27,7 @@ export function withheldSpans(
   const ranges = isClosedDocument(record, closures)
     ? [range]
     : placed.flatMap(({ id, from }, i) => (withheld.has(id) ? { from, to: placed[i + 1]?.from ?? range.to } : []));
-  const end = items.at(-1)?.sections.at(-1)?.evidence.at(-1);
+  const end = items.findLast(hasText)?.sections.at(-1)?.evidence.at(-1);
   // A closure without items covers what follows the last one.
   if (end && closures.some((closure) => closure.items.length + closure.suspectedItems.length === 0)) {
     const [x, y, width, height] = end.box;
@@ -37,6 +38,7 @@ export function withheldSpans(
     items
       .filter(({ id }) => withheld.has(id))
       .flatMap((item) => [item, ...item.sections, ...item.decisions].flatMap(({ evidence }) => evidence))
+      .filter(hasWords)
       .flatMap(({ page, box: [x, y, width, height] }) => wordsAt(layout, { page, box: [x, y + height / 2, width, 0] }))
       .map(({ start }) => start),
   );
