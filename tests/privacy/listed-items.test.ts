@@ -42,6 +42,7 @@ it.each<[string, Entry[]]>([
   ['has no text', [headed(mole), ['Lukket: Zebra'], headed(crane)]],
   ['is the first, without text', [['Lukket: Zebra'], mole, crane]],
   ['is the last, without text', [mole, crane, ['Lukket: Zebra - Lukket møde']]],
+  ['alone has a number', [headed(mole), ['Lukket: Zebra', 'zebrahandlen', 'Punkt 2: Lukket: Zebra'], headed(crane)]],
   ['is only the mark', [mole, ['Lukket'], crane]],
   ['alone has a heading', [mole, ['Lukket: Salg af zebra', 'zebrahandlen', 'Punkt 2: Lukket: Salg af zebra'], crane]],
   [
