@@ -64,8 +64,8 @@ export const isSettled = (fingerprint: string): boolean => fingerprint !== '' &&
 
 /** Ends the fingerprint in a public catalogue: what the privacy check has found. */
 function viewKey(document: Partial<CheckedDocument> = {}): string {
-  const { version, hold, answer, isStale, isTakenDown, isUnordered, successor, sharedParts } = document;
-  return ` ${JSON.stringify([version, hold, answer, isStale, isTakenDown, isUnordered, !!successor, sharedParts])}`;
+  const { version, hold, answer, isStale, isTakenDown, isUnordered, successor, sharedParts, volumeKey } = document;
+  return ` ${JSON.stringify([version, hold, answer, isStale, isTakenDown, isUnordered, !!successor, sharedParts, volumeKey])}`;
 }
 
 const fingerprintsIn = (db: DatabaseSync): Map<string, string> =>

@@ -8,7 +8,7 @@ import { outputFault } from '#pipeline/system/system-errors.ts';
 import { isPaperKind } from '#schemas/papers.ts';
 import { openChangeFeed } from './changes/feed.ts';
 import { factDigests } from './dataset/facts.ts';
-import { heldAt, saveCursor } from './entries/cursors.ts';
+import { asPublicCursor, heldAt, saveCursor } from './entries/cursors.ts';
 import { type Digests, differences, digestsOf, goneItems } from './entries/digests.ts';
 import { type Entries, type Entry, readEntries } from './entries/entries.ts';
 import type { ExportFormat, ExportSettings, FormatTraits } from './format.ts';
@@ -124,12 +124,13 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     // A bag has the files that could not be read, too.
     const { lacking, undecided, ...leftOut } = format.isVerbatim && !publicStore ? { missing: [] } : entries.summary();
     const absent = (reason: string): number => [...entries.all.values()].filter((one) => one.absence === reason).length;
+    const cursor = placements && !order.isRepeated ? await saveCursor(store, head, digests()) : head;
     const counted = {
       format: format.name,
       public: selection.onlyPublic,
       filter,
       since,
-      cursor: placements && !order.isRepeated ? await saveCursor(store, head, digests()) : head,
+      cursor: placements && publicStore ? asPublicCursor(cursor) : cursor,
       ...counts,
       passed: absent('filtered'),
       ...leftOut,

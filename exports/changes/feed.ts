@@ -137,7 +137,7 @@ export async function* eachChange<Shown>(
 
 const cursorOf = (name: string, number: number): string => `${name}-${number}`;
 /** That of an export has a third part. */
-const cursorForm = /^([0-9a-f]{8})-(\d{1,12})(?:-[0-9a-f]{16})?$/;
+const cursorForm = /^([0-9a-f]{8})-(\d{1,12})(?:-[0-9a-f]{16})?(?:-public)?$/;
 
 /** Throws `bad_args` unless it is a cursor of the same feed as `head`, and not ahead of that. */
 export function numberOf(cursor: string | null, head: string): number {

@@ -2,14 +2,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseStored } from '#pipeline/store/objects/json.ts';
-import { keys } from '#pipeline/store/objects/keys.ts';
 import { statUnlinked } from '#pipeline/store/objects/links.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { ensureFolder, isInside, isSystemFile } from '#pipeline/system/local-paths.ts';
-import { type Destination, type OutputNotes, outputNotes } from '../output/destination.ts';
+import { type Destination, outputNotes } from '../output/destination.ts';
 import { checkAudience, datasetNotes, filesBelow } from '../output/earlier-export.ts';
-import { ofAnotherStore, storeIdOf } from '../output/store-id.ts';
+import { isWrittenBy, ofAnotherStore, storeIdOf } from '../output/store-id.ts';
 
 const stateFolder = path.posix.dirname(datasetNotes);
 
@@ -53,7 +52,8 @@ export function openDatasetFolder(store: Store, out: string): Destination {
     async readNotes() {
       if (!fs.existsSync(notes)) return undefined;
       const found = parseStored(outputNotes, fs.readFileSync(notes), notes);
-      if (!(await isWrittenBy(store, found))) throw ofAnotherStore(root, 'dataset');
+      const ids = Object.values(found.files).flatMap(({ documents = [] }) => documents);
+      if (!(await isWrittenBy(store, found.store, ids))) throw ofAnotherStore(root, 'dataset');
       return found;
     },
     async saveNotes(value) {
@@ -63,12 +63,4 @@ export function openDatasetFolder(store: Store, out: string): Destination {
     },
     requireAudience: async (audience) => checkAudience(root, audience),
   };
-}
-
-/** Notes without an id are those of a store that has, or has removed, one of their files. */
-async function isWrittenBy(store: Store, notes: OutputNotes): Promise<boolean> {
-  if (notes.store !== undefined) return notes.store === (await storeIdOf(store));
-  const ids = Object.values(notes.files).flatMap(({ documents = [] }) => documents);
-  for (const id of ids) if ((await store.stat(keys.original(id))) || (await store.stat(keys.removed(id)))) return true;
-  return ids.length === 0;
 }

@@ -20,9 +20,16 @@ export async function saveCursor(store: Store, head: string, digests: Digests): 
   return `${head}-${name}`;
 }
 
+const publicMark = '-public';
+
+export const asPublicCursor = (cursor: string): string => (cursor === '0' ? cursor : cursor + publicMark);
+
+/** Its reader holds public documents, and must hear of their withdrawal even if none is left. */
+export const isPublicCursor = (cursor: string): boolean => cursor.endsWith(publicMark);
+
 /** What the reader of the export with this cursor may have. Throws `bad_args` for a cursor of another store. */
 export async function heldAt(store: Store, cursor: string, head: string, now: Digests): Promise<Digests> {
-  const [number, name] = [numberOf(cursor, head), cursor.split('-')[2]];
+  const [number, name] = [numberOf(cursor, head), cursor.replace(publicMark, '').split('-')[2]];
   const known = name === nameOf(now) ? now : name && (await readDigests(store, prefixOf(number), name));
   // The reader may also have loaded a later export.
   return known ? withFeedAfter(store, number, known) : withFeedAfter(store);

@@ -6,7 +6,7 @@ import { earlierVersions } from '#catalogue/versions/lists.ts';
 import { readPublicEntry } from '#pipeline/public/entry.ts';
 import { type Absence, countLeftOut, type EntryState, lackingAmong } from '#pipeline/public/missing.ts';
 import type { Withheld } from '#pipeline/public/withheld.ts';
-import { hasUnfinishedDelivery } from '#pipeline/store/records/arrivals.ts';
+import { hasUnfinishedDelivery } from '#pipeline/store/records/deliveries.ts';
 import { readText, readVersion } from '#pipeline/store/records/repository.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { isPaperKind, shownAs } from '#schemas/papers.ts';

@@ -1,10 +1,11 @@
 // Exports a workbook as a single file, for an output path such as `minutes.xlsx`.
-import { readFile, rename, rm, stat } from 'node:fs/promises';
+import { readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
 import { type ExportOrder, type ExportSummary, exportStore } from '../export.ts';
+import { storeIdOf } from '../output/store-id.ts';
 import { reviewedColumn } from './sheets.ts';
 import { workbook, workbookName } from './workbook.ts';
 
@@ -24,6 +25,17 @@ export function isPublicWorkbook(bytes: Uint8Array): boolean {
   return ![reviewedColumn.en, reviewedColumn.da].some((heading) => texts.some((xml) => xml.includes(`>${heading}<`)));
 }
 
+/** A public workbook has the id of its store in the comment that ends its ZIP file. */
+const writerOf = (bytes: Buffer): string | undefined =>
+  /minutebook ([0-9a-f-]{36})$/u.exec(bytes.subarray(-64).toString('latin1'))?.[1];
+
+async function markWriter(file: string, id: string): Promise<void> {
+  const [bytes, comment] = [await readFile(file), Buffer.from(`minutebook ${id}`)];
+  // The last field is the length of the comment.
+  bytes.writeUInt16LE(comment.length, bytes.length - 2);
+  await writeFile(file, [bytes, comment]);
+}
+
 /** As `exportStore`. Rejects with `bad_args` rather than replace a file that another program has saved. */
 export async function exportWorkbookFile(order: ExportOrder): Promise<ExportSummary> {
   const target = path.resolve(order.out);
@@ -35,9 +47,16 @@ export async function exportWorkbookFile(order: ExportOrder): Promise<ExportSumm
       'bad_args',
       `${target} is a public export, and this one would add closed and masked text. Leave out --all, or choose another name.`,
     );
+  const id = order.selection.onlyPublic ? await storeIdOf(order.store) : undefined;
+  if (earlier && (writerOf(earlier) ?? id) !== id)
+    throw new MinutebookError(
+      'bad_args',
+      `${target} is the export of another store. Check --store, choose another name, or delete it.`,
+    );
   const folder = path.join(path.dirname(target), `.${path.basename(target)}.${process.pid}`);
   try {
     const summary = await exportStore({ ...order, out: folder });
+    if (id) await markWriter(path.join(folder, workbookName), id);
     await rename(path.join(folder, workbookName), target).catch((error: unknown) => {
       throw outputFault(error, `Writing ${target}`);
     });

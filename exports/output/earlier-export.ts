@@ -92,10 +92,22 @@ export const filesBelow = (folder: string): string[] =>
     .filter((entry) => !entry.isDirectory())
     .map((entry) => path.relative(folder, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, '/'));
 
+const pathsOf = (format: string): RegExp =>
+  new RegExp(`^(?:${[sharedPaths, ownPaths[format]].filter(Boolean).join('|')})$`, 'u');
+
+/** The files of its export that were saved after the manifest, which is written last. */
+export function editedFiles(folder: string): string[] {
+  const earlier = readEarlierExport(folder);
+  if (!earlier) return [];
+  const savedAt = (name: string): number => fs.lstatSync(path.join(folder, name)).mtimeMs;
+  const [own, written] = [pathsOf(earlier.format), savedAt(manifestName)];
+  return filesBelow(folder).filter((name) => own.test(name) && savedAt(name) > written);
+}
+
 /** The paths in `folder` that its export did not write. A folder stands for all in it, unless `next` has it too. */
 export function addedFiles(folder: string, next: string): string[] {
   const { format = '' } = readEarlierExport(folder) ?? {};
-  const own = new RegExp(`^(?:${[sharedPaths, ownPaths[format]].filter(Boolean).join('|')})$`, 'u');
+  const own = pathsOf(format);
   const payload = new Set(format === 'bagit' ? payloadOf(folder) : []);
   const isShared = (name: string): boolean =>
     fs.lstatSync(path.join(next, name), { throwIfNoEntry: false })?.isDirectory() === true;

@@ -23,6 +23,20 @@ export async function storeIdOf(store: Store): Promise<string | undefined> {
   }
 }
 
+/** As many as the paths of a website have. */
+const idDigits = 16;
+
+/** An output that names no `writer` is that of a store that has, or has removed, one of its documents. */
+export async function isWrittenBy(store: Store, writer: string | undefined, ids: readonly string[]): Promise<boolean> {
+  if (writer !== undefined) return writer === (await storeIdOf(store));
+  if (ids.length === 0) return true;
+  const starts = new Set(ids.map((id) => id.slice(0, idDigits)));
+  for (const folder of ['originals/', 'removals/ids/', 'records/'])
+    for await (const { key } of store.list(folder))
+      if (starts.has(key.slice(folder.length, folder.length + idDigits))) return true;
+  return false;
+}
+
 export const ofAnotherStore = (folder: string, holds: string): MinutebookError =>
   new MinutebookError(
     'bad_args',

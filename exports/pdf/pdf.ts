@@ -3,7 +3,7 @@ import type { ExportFormat } from '../format.ts';
 
 export const pdf: ExportFormat = {
   name: 'pdf',
-  summary: 'searchable PDFs with bookmarks; with --public, redacted PDF/A files',
+  summary: 'redacted PDF/A files; with --all, searchable PDFs with bookmarks',
   isVerbatim: true,
   // Imported on demand, because it loads the whole pipeline.
   open: async (...parts) => (await import('./pdf-files.ts')).openPdfFiles(...parts),

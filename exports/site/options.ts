@@ -74,6 +74,8 @@ export interface PublishReport extends LeftOutCounts {
   readonly withheld: number;
   readonly leftOut: readonly LeftOut[];
   readonly lacking?: readonly LackingDocument[] | undefined;
+  /** The paths and addresses of the imports that have not ended. */
+  readonly unfinishedImports?: readonly string[];
   /** Meetings that are left out until a person chooses their last version. Omitted if there are none. */
   readonly unordered?: readonly UnorderedVersions[];
   /** Published with words that may be a masked name, because nobody has decided on them. */

@@ -4,15 +4,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { catalogueFault } from '#catalogue/faults.ts';
 import { parseFilter } from '#catalogue/filter.ts';
-import { catalogueFileOf } from '#catalogue/location.ts';
 import { publishedSearches } from '#catalogue/news/published.ts';
 import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
-import { hasUnfinishedDelivery } from '#pipeline/store/records/arrivals.ts';
+import { hasUnfinishedDelivery } from '#pipeline/store/records/deliveries.ts';
 import { siteAssetsFolder } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isAddress, isInside } from '#pipeline/system/local-paths.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
+import { copiesFolder } from '../output/edited-files.ts';
 import { storeIdOf } from '../output/store-id.ts';
 import { continueSite } from './addresses/continuity.ts';
 import { addDecisionPages } from './decisions/page.ts';
@@ -23,7 +23,7 @@ import { currentFiles, type Run } from './documents/sources.ts';
 import { updateCache } from './documents/update.ts';
 import { addDownloads } from './downloads.ts';
 import { addFeeds } from './feeds.ts';
-import { openSiteFolder, type SiteFile } from './folder/site-folder.ts';
+import { openSiteFolder, requireOwnSite, type SiteFile } from './folder/site-folder.ts';
 import { logoStyle } from './logo.ts';
 import type { PublishReport, SiteOptions } from './options.ts';
 import { parseOwnerLinks } from './owner-links.ts';
@@ -64,6 +64,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   using folder = bucket
     ? openSiteFolder(localCopyOf(run.store, out, run.catalogue), run.signal)
     : openSiteFolder(out, run.signal, await storeIdOf(run.store));
+  if (!bucket) await requireOwnSite(run.store, folder.root);
   using db = openCache(run.store, folder.root, run.catalogue);
   const lastEdit = run.followsLogs ? run.store.lastEdit : undefined;
   const isImporting = await hasUnfinishedDelivery(run.store);
@@ -117,7 +118,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   run.announce?.('commit', archive.meetings.length);
   await requireNothingHidden(run, files, lastEdit);
   await saveHistory();
-  const copies = copiesFolder(run, folder.root);
+  const copies = copiesFolder(run.store, 'site', folder.root);
   const editedPaths = folder.saveEdited(copies);
   const edited = editedPaths.length > 0 && { edited: { paths: editedPaths, copies } };
   if (!bucket) await run.beforeWrite?.();
@@ -133,16 +134,6 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     files: changes,
     droppedOptions,
   };
-}
-
-/** A copy may show what has been masked since, so it stays with the store unless nothing can be written there. */
-function copiesFolder({ store }: Run, site: string): string {
-  const name = `edited-site-files-${new Date().toISOString().replaceAll(/[-:.]/g, '')}`;
-  try {
-    return path.join(path.dirname(catalogueFileOf(store, null)), name);
-  } catch {
-    return `${site}.${name}`;
-  }
 }
 
 const isGiven = (name: string, value: unknown): boolean => (name === 'pdf' ? value === false : Boolean(value));

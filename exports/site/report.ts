@@ -28,9 +28,6 @@ const causes: Partial<Record<Absence, Cause>> = {
 /** The reasons of `leftOut` are coarser than those of `missing`. */
 export const causeOf = (reason: Absence): Cause => causes[reason] ?? { reason: reason as Cause['reason'] };
 
-export const editedText = ({ paths, copies }: NonNullable<PublishReport['edited']>): string =>
-  `Somebody had edited ${paths[0]}${paths.length > 1 ? ` and ${paths.length - 1} more` : ''}. The site no longer has those edits, but they are kept in ${copies}.`;
-
 interface Row extends Record<'id' | 'name' | 'state', string> {
   readonly date: string | null;
   readonly message: string | null;

@@ -10,7 +10,7 @@ import { siteVersion } from '#exports/site/version.ts';
 import type { Checked, ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { readAnswers } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { hasUnfinishedDelivery } from '#pipeline/store/records/arrivals.ts';
+import { hasUnfinishedDelivery } from '#pipeline/store/records/deliveries.ts';
 import { listDocuments } from '#pipeline/store/records/repository.ts';
 import type { Place } from '#schemas/updates.ts';
 import { digestOf } from './places.ts';

@@ -72,7 +72,11 @@ const writeExport: Kind['write'] = async (context, { place, options }, { signal,
   };
   return {
     count: dataset?.meetings ?? documents,
-    problems: [...(await problems()).problemsOfEntries(summary), ...(summary.skipped ? [skipped] : [])],
+    problems: [
+      ...(await problems()).problemsOfEntries(summary),
+      ...(summary.skipped ? [skipped] : []),
+      ...summary.warnings.filter(({ code }) => code === 'edited'),
+    ],
     isSame: dataset && dataset.written + dataset.deleted === 0,
     isComplete: !summary.outdated,
   };

@@ -1,9 +1,13 @@
 // Tells what an output lacks or risks after an update has written it.
+
+import { editedText } from '#exports/output/edited-files.ts';
 import type { PublishReport } from '#exports/site/options.ts';
-import { editedText } from '#exports/site/report.ts';
 import type { EntriesSummary } from '#exports/summary.ts';
 import { type Absence, absences, missingText } from '#pipeline/public/missing.ts';
 import type { Problem } from '#schemas/updates.ts';
+import type { Named } from '../tasks/output/lacking.ts';
+
+const maxPaths = 10;
 
 const undecided = (document: string, path = document.slice(0, 12)): Problem => ({
   code: 'undecided',
@@ -24,24 +28,26 @@ const withheldTexts: Problem = {
 const alarms: Partial<Record<Absence, string>> = { unanswered: 'unanswered', outdated: 'behind', damaged: 'behind' };
 
 /** A person has to look at each of these documents. */
-const isHeld = (reason: Absence): boolean => ['held', 'unchecked', 'unordered'].includes(reason);
+const isListed = (reason: Absence): boolean => ['held', 'unchecked', 'unordered', 'failed'].includes(reason);
 
-export function problemsOfEntries({ missing, lacking = [], undecided: ids = [] }: EntriesSummary): Problem[] {
-  // A file that could not be read is a problem of its source, with its own exit code.
-  const failures = missing.filter(({ isFailure, reason }) => isFailure && reason !== 'failed' && !isHeld(reason));
+export function problemsOfEntries(summary: EntriesSummary & Named): Problem[] {
+  const { missing, lacking = [], undecided: ids = [], unfinishedImports } = summary;
+  const failures = missing.filter(({ isFailure, reason }) => isFailure && !isListed(reason));
   return [
     ...Array.from(
       Map.groupBy(failures, ({ reason }) => alarms[reason] ?? reason),
       ([code, own]) => ({
         code,
         message: own.map(missingText).join(' '),
+        ...(code === 'unfinished-import' &&
+          unfinishedImports && { path: unfinishedImports.slice(0, maxPaths).join(', ') }),
         ...(own.some(({ reason }) => alarms[reason]) && { isAlarm: true }),
       }),
     ),
     ...lacking
-      .filter(({ reason }) => isHeld(reason))
+      .filter(({ reason }) => isListed(reason))
       .map(({ id, name, reason }) => ({
-        code: 'held',
+        code: reason === 'failed' ? reason : 'held',
         message: 'It is left out, wholly or in part.',
         advice: absences[reason].advice,
         path: name,

@@ -1,14 +1,16 @@
 // Writes the remembered outputs whose inputs have changed, or that no longer hold what was written.
+import fs from 'node:fs';
+import path from 'node:path';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
-import { type OutputKind, outputKind, type Place, type PlaceResult } from '#schemas/updates.ts';
+import { type OutputKind, outputKind, type Place, type PlaceResult, type Problem } from '#schemas/updates.ts';
 import type { TaskContext } from '../archive/context.ts';
 import type { Call } from '../tasks/task.ts';
 import { internalInputs, publicInputs, stampOf } from './inputs.ts';
 import { lockOutput } from './lock.ts';
 import { outputKinds, type Written } from './output-kinds.ts';
-import { changePlace, deviceOf, digestOf, forgetPlace, isPaused, readPlaces } from './places.ts';
+import { changePlace, deviceOf, digestOf, forgetPlace, isPaused, readPlaces, readSources } from './places.ts';
 import { type Attempt, failedWith, joinResults, pausedResult, saveResult } from './results.ts';
 
 export interface PlaceHooks {
@@ -56,6 +58,7 @@ export async function updateEachOutput(
       await using _lock = await lockOutput(store, output, signal);
       if (await isGone?.(store, output)) return await forget(store, output);
     }
+    await noteDevice(store, output);
     const stamp = stampOf(output, await inputsOf(output));
     const held = async (): Promise<string[]> =>
       followsLogs || !ask ? [] : [digestOf(await ask(store, output, signal))];
@@ -70,7 +73,9 @@ export async function updateEachOutput(
     });
     const stamps = isComplete ? [stamp, ...(await held())] : [];
     // A server always has uploads on their way.
-    const lasting = problems.filter(({ code }) => !followsLogs || !['unread', 'unfinished-import'].includes(code));
+    const lasting = (await withoutThoseOfSources(store, problems)).filter(
+      ({ code }) => !followsLogs || !['unread', 'unfinished-import'].includes(code),
+    );
     return { state: 'updated', ...written, stamps, problems: lasting.map((problem) => ({ ...problem, stamp })) };
   }
   const outputs = (await readPlaces(store)).places.filter((place) => kinds.some((kind) => kind === place.kind));
@@ -96,10 +101,34 @@ const forgotten = {
   isNew: true,
 };
 
-async function forget(store: Store, { id, place, device }: Place): Promise<null> {
-  if (device !== undefined && device !== deviceOf(place))
+/** A file that could not be read is a problem of its source, with its own exit code. An upload has no source. */
+async function withoutThoseOfSources(store: Store, problems: readonly Problem[]): Promise<readonly Problem[]> {
+  if (!problems.some(({ code }) => code === 'failed')) return problems;
+  const { sources } = await readSources(store);
+  const reported = new Set(sources.flatMap(({ last }) => last?.problems.map(({ document }) => document) ?? []));
+  return problems.filter(({ code, document }) => code !== 'failed' || !reported.has(document));
+}
+
+/** The number of a drive may change when it is connected again. */
+async function noteDevice(store: Store, { id, place, device: known }: Place): Promise<void> {
+  const device = fs.existsSync(place) ? deviceOf(place) : undefined;
+  if (device !== undefined && device !== known) await changePlace(store, id, (output) => ({ ...output, device }));
+}
+
+const isEmptyFolder = (place: string): boolean =>
+  !!fs.statSync(place, { throwIfNoEntry: false })?.isDirectory() && fs.readdirSync(place).length === 0;
+
+/** A drive that is not connected leaves nothing, or an empty folder, where it was mounted. */
+function mayBeDisconnected({ place, device }: Place): boolean {
+  if (device !== undefined) return device !== deviceOf(place);
+  const parent = path.dirname(place);
+  return path.isAbsolute(place) && (!fs.existsSync(parent) || [parent, place].some(isEmptyFolder));
+}
+
+async function forget(store: Store, output: Place): Promise<null> {
+  if (mayBeDisconnected(output))
     throw new MinutebookError('bad_args', 'Its drive is not connected. Connect it, or remove this output.');
-  await forgetPlace(store, id);
+  await forgetPlace(store, output.id);
   return null;
 }
 

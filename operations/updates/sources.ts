@@ -31,6 +31,10 @@ const secretName = /key$|secret|password|token$|authorization|headers/i;
 
 export const isLocalPath = (given: string): boolean => !isWebAddress(given) && !isS3Address(given);
 
+/** As the store names a path or an address of an import. */
+export const placeOf = (given: string): string =>
+  isWebAddress(given) ? withoutSecrets(given) : isS3Address(given) ? given : path.resolve(given);
+
 /** Null for a single file, and for an address that works only with its password or signature. */
 export function sourceAt(given: string): Pick<Place, 'kind' | 'place'> | null {
   if (isS3Address(given)) return { kind: 'bucket', place: given };

@@ -55,7 +55,8 @@ export const absences = {
   },
   'unfinished-import': {
     isFailure: true,
-    advice: 'An import is under way or was interrupted, so more may be missing. Let it end, or run it again.',
+    advice:
+      'An import is under way or was interrupted, so more may be missing. Let it end, run it again, or give it up with `minutebook sources dismiss PATH`.',
   },
 } as const;
 

@@ -76,6 +76,8 @@ export interface CheckedDocument {
   readonly isNamedDraft?: boolean;
   /** Of a file from the web: the words that the addresses of its source share. */
   readonly sharedParts?: readonly string[] | undefined;
+  /** Of a meeting in a volume: changes with any of its meetings, since a mask in one may hide the name that they share. */
+  readonly volumeKey?: string;
   /** When the import started that first brought its file. Empty if that is unknown. */
   readonly arrival?: string;
   /** Of an earlier version of a meeting: the id of the version that counts. */

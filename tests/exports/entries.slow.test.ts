@@ -1,6 +1,13 @@
 // Every export is public, follows later masks, and says what it lacks.
+import { hash } from 'node:crypto';
 import fs from 'node:fs';
+import path from 'node:path';
 import { expect, it } from 'vitest';
+import { changePlace, readPlaces } from '#operations/updates/places.ts';
+import { openStore } from '#pipeline/store/objects/address.ts';
+import { beginDelivery } from '#pipeline/store/records/deliveries.ts';
+import { makePdf } from '../apps/command.ts';
+import { minutes } from '../operations/revisions.ts';
 import { clerkIn, meetings } from '../operations/updates/clerk.ts';
 import { textBelow } from '../privacy/written-files.ts';
 
@@ -10,7 +17,8 @@ function clerkWithExports() {
     const { code, stdout } = await clerk.run('export', '--json', '--to', ...args);
     return { code, ...JSON.parse(stdout) };
   };
-  return { ...clerk, exported, text: (folder: string) => textBelow(clerk.at(folder)) };
+  const store = () => openStore(clerk.at('minutes-store'), { create: false });
+  return { ...clerk, store, exported, text: (folder: string) => textBelow(clerk.at(folder)) };
 }
 
 async function office(...answer: string[]) {
@@ -93,4 +101,96 @@ it('keeps harmless file names, and asks about a first name in the other meetings
     undecided: [other],
   });
   expect(text('lines')).toMatch(/^(?!.*(?:-IM|Marsh))(?=.*2025-01-14\.pdf)(?=.*2025-02-11\.pdf)/s);
+});
+
+it("hides a volume's name in all its meetings after a mask in one", async () => {
+  const { at, must, update, exported, text } = clerkWithExports();
+  const pages = [{ ...meetings.december, resident: 'Alma Quill' }, meetings.january];
+  const bytes = await makePdf(pages.map((wording) => ({ lines: minutes(wording) })));
+  fs.writeFileSync(at('Quill minutes.pdf'), bytes);
+  await must('import', 'Quill minutes.pdf', '--ocr', 'never', '--already-public');
+  expect(await exported('json', '--out', 'data')).toMatchObject({ documents: 2 });
+  expect(text('data')).toContain('Quill minutes');
+  await must('corrections', 'mask', hash('sha256', bytes), 'Alma Quill');
+  expect(await update()).toMatchObject({ code: 0, states: 'updated' });
+  expect(text('data/meetings')).not.toContain('Quill');
+  expect(await exported('csv', '--out', 'tables')).toMatchObject({ documents: 2, hiddenNames: 2 });
+  expect(text('tables')).not.toContain('Quill');
+});
+
+it('keeps an output of an unknown drive while that may be disconnected, and learns its drive', async () => {
+  const { at, store, update, exported } = await office('--already-public');
+  await exported('json', '--out', 'drive/data');
+  await update();
+  const dataset = async () => (await readPlaces(await store())).places.find(({ kind }) => kind === 'dataset');
+  await changePlace(await store(), (await dataset())?.id ?? '', (place) => ({ ...place, device: undefined }));
+  fs.renameSync(at('drive'), at('away'));
+  expect(await update()).toMatchObject({ outputs: [{ state: 'failed' }] });
+  fs.mkdirSync(at('drive'));
+  expect(await update()).toMatchObject({ outputs: [{ state: 'failed' }] });
+  fs.renameSync(at('away/data'), at('drive/data'));
+  expect(await update()).toMatchObject({ code: 0 });
+  expect((await dataset())?.device).toBe(fs.statSync(at('drive')).dev);
+});
+
+it('refuses an empty --since, unless the last public document was withdrawn', async () => {
+  const { id, must, run, at, exported, text } = await office();
+  const { cursor } = await exported('ndjson', '--all', '--out', 'own');
+  for (const since of [cursor, cursor.split('-', 2).join('-')]) {
+    const { code, stderr } = await run('export', '--to', 'ndjson', '--since', since, '--out', 'next');
+    expect([code, stderr, fs.existsSync(at('next'))]).toEqual([8, expect.stringContaining('add --all'), false]);
+  }
+  await must('publication', '--id', id, '--already-public');
+  const shown = await exported('ndjson', '--out', 'first', '--no-remember');
+  await must('publication', '--id', id, '--needs-approval');
+  expect(await exported('ndjson', '--since', shown.cursor, '--out', 'next')).toMatchObject({ removed: 1 });
+  expect(text('next')).toContain(id);
+});
+
+it('does not replace tables of everything by empty ones while all documents wait', async () => {
+  const { run, exported, text } = await office('--needs-approval');
+  await exported('csv', '--all', '--out', 'tables');
+  const before = text('tables');
+  const { code, stderr } = await run('export', '--to', 'csv', '--out', 'tables');
+  expect([code, stderr, text('tables')]).toEqual([8, expect.stringMatching(/approved.*add --all/s), before]);
+});
+
+it('keeps a copy of an edited file outside the export, and says so', async () => {
+  const { at, must, update, exported, text } = await office('--already-public');
+  await exported('csv', '--out', 'tables');
+  await must('masks', 'add', 'Una Birch');
+  expect(await update()).toMatchObject({ code: 0, problems: [] });
+  fs.appendFileSync(at('tables/decisions.csv'), 'Ask Ivo Marsh about this\n');
+  await must('masks', 'add', 'Ivo Marsh');
+  expect(await update()).toMatchObject({ code: 8, problems: ['new edited'] });
+  const copies = fs.globSync(at('minutes-store/edited-export-files-*/*'));
+  expect(copies.map((file) => fs.readFileSync(file, 'utf8'))).toEqual([expect.stringContaining('Ask Ivo Marsh')]);
+  expect(text('tables')).not.toContain('Marsh');
+});
+
+it('counts an interrupted import until its own paths are imported or dismissed', async () => {
+  const { root, store, must, save, run, update, exported, text } = await office('--already-public');
+  const [big, wrong] = ['big-box', 'wrong-box'].map((name) => path.join(fs.realpathSync(root), name));
+  await exported('csv', '--out', 'tables');
+  await beginDelivery(await store(), new Date().toISOString(), [big, wrong]);
+  await save('in/december.pdf', meetings.december);
+  await must('import', 'in', '--ocr', 'never');
+  expect(await update()).toMatchObject({ code: 8, problems: ['new unfinished-import'] });
+  expect((await run('export', '--to', 'csv', '--out', 'tables')).stderr).toContain(big);
+  expect(text('tables')).not.toContain('-box');
+
+  await save('big-box/december.pdf', meetings.december);
+  await must('import', 'big-box', '--ocr', 'never', '--already-public');
+  expect(await exported('csv', '--out', 'tables')).toMatchObject({ code: 8, unfinishedImports: [wrong] });
+  await must('sources', 'dismiss', 'wrong-box');
+  expect(await exported('csv', '--out', 'tables')).toMatchObject({ code: 0, missing: [] });
+});
+
+it('fails an update for a failed file that no source reports', async () => {
+  const { at, run, update, exported } = await office('--already-public');
+  await exported('csv', '--out', 'tables');
+  for (const name of ['in/own.pdf', 'single.pdf'])
+    fs.writeFileSync(at(name), `%PDF-1.4\n1 0 obj\n<</Type/Catalog\n% ${name}\n%%EOF\n`);
+  for (const given of ['in', 'single.pdf']) await run('import', given);
+  expect(await update()).toMatchObject({ code: 8, outputs: [{ problems: [{ code: 'failed', path: 'single.pdf' }] }] });
 });

@@ -3,9 +3,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { ensureFolder } from '#pipeline/system/local-paths.ts';
-import { ofAnotherStore } from '../../output/store-id.ts';
+import { isWrittenBy, ofAnotherStore } from '../../output/store-id.ts';
 import type { PublishReport } from '../options.ts';
 import { isSitePath } from '../paths.ts';
 import { digestOf, keyOf } from '../version.ts';
@@ -55,7 +56,16 @@ export const siteFiles = (out: string): string[] =>
 /** True if a site has been published to this folder, even an empty one. */
 export const hasSiteState = (out: string): boolean => fs.existsSync(path.join(out, stateFolder));
 
-/** Locks the folder until it is disposed. Throws `conflict` if another run has it, and `bad_args` if the id of its `store` differs. */
+/** Throws `bad_args` if another store has written the site. */
+export async function requireOwnSite(store: Store, root: string): Promise<void> {
+  const { store: writer, outputs = [] } = readManifest(path.join(root, stateFolder, manifestName)) ?? {};
+  const ids = outputs
+    .flatMap(({ files }) => files)
+    .flatMap(([name]) => /^meetings\/(\w+)\.html$/.exec(name)?.[1] ?? []);
+  if (!(await isWrittenBy(store, writer, ids))) throw ofAnotherStore(root, 'website');
+}
+
+/** Locks the folder until it is disposed. Throws `conflict` if another run has it. `store` is the id of its writer. */
 export function openSiteFolder(out: string, signal: AbortSignal, store?: string): SiteFolder {
   if (fs.statSync(out, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new MinutebookError('bad_args', `${out} is not a folder. Choose another --out.`);
@@ -76,7 +86,6 @@ export function openSiteFolder(out: string, signal: AbortSignal, store?: string)
   fs.mkdirSync(staging);
 
   const manifest = readManifest(manifestFile);
-  if (manifest?.store !== undefined && manifest.store !== store) throw ofAnotherStore(root, 'website');
   const earlier = new Map(manifest?.outputs.map((output) => [output.key, output]));
   /** Our files with their digests. The journal lists those that an interrupted run may have written. */
   const owned = new Map<string, string | null>();

@@ -5,11 +5,13 @@ import { parseFilter } from '#catalogue/filter.ts';
 import { parseBagField } from '#exports/bagit/bag-info.ts';
 import { writeDataset } from '#exports/dataset/dataset.ts';
 import { canonicalTimeZone } from '#exports/date-time.ts';
+import { isPublicCursor } from '#exports/entries/cursors.ts';
 import type { Entries } from '#exports/entries/entries.ts';
 import { checkSelection, type ExportSummary, exportStore, type Selection } from '#exports/export.ts';
 import { allFormats, exportFormats } from '#exports/formats.ts';
 import { exportWorkbookFile, isWorkbookFile } from '#exports/office/workbook-file.ts';
 import { unknownAddress } from '#exports/oparl/addresses.ts';
+import { editedText, saveEditedFiles } from '#exports/output/edited-files.ts';
 import { holdsPublicExport } from '#exports/output/presence.ts';
 import { hasSiteState } from '#exports/site/folder/site-folder.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
@@ -67,7 +69,7 @@ type Input = z.output<typeof input>;
 interface Exported extends ExportSummary, Named {
   /** True if `out` is a workbook, and not a folder. */
   readonly isFile: boolean;
-  readonly warnings: readonly Warning<'advice' | 'problem' | 'stale_feed'>[];
+  readonly warnings: readonly Warning<'advice' | 'edited' | 'problem' | 'stale_feed'>[];
 }
 
 interface Hooks extends ProgressHooks {
@@ -101,6 +103,8 @@ export const exportRecords = defineTask({
     // No mask changes an export of everything.
     const isRemembered = options.remember && (!format || selection.onlyPublic);
     await using _lock = isRemembered ? await lockOutput(store, output, signal) : undefined;
+    const isMeantForPublic = options.public || options.cleared || !format || !!traits.isSearchFeed;
+    const reportsRemovals = selection.since !== null && (isMeantForPublic || isPublicCursor(selection.since));
     let inputs = '';
     const common = {
       store,
@@ -115,13 +119,14 @@ export const exportRecords = defineTask({
         return publicStore;
       },
       beforeWrite: isRemembered ? () => rememberPlace(store, output) : undefined,
-      onListed: isRepeated || selection.since ? undefined : (all: Entries) => refuseEmpty(store, output, all),
+      onListed:
+        isRepeated || reportsRemovals ? undefined : (all: Entries) => refuseEmpty(store, output, all, isMeantForPublic),
     };
     if (format === undefined) {
       if (!isRepeated && isS3Address(store.place)) catalogue.followLogs?.();
       const order = { ...common, trustsNotes, listFromLogs: catalogue.listFromLogs };
       const summary = await untilUnchanged(() => writeDataset(order));
-      return { ...(await withNames(catalogue, summary)), isFile: false, warnings: [] };
+      return { ...(await withNames(store, catalogue, summary)), isFile: false, warnings: [] };
     }
     const warnings: Exported['warnings'][number][] = warn(adviceOn(options));
     let progress: ReturnType<NonNullable<Hooks['startProgress']>> | undefined;
@@ -133,6 +138,11 @@ export const exportRecords = defineTask({
         office: options.locale,
         bagInfo,
         onProblem: (message: string): void => void warnings.push({ code: 'problem', message }),
+      },
+      async beforeWrite() {
+        await common.beforeWrite?.();
+        const edited = (isRemembered || isRepeated) && !isS3Address(out) && saveEditedFiles(store, out);
+        if (edited) warnings.push({ code: 'edited', message: editedText(edited, 'export') });
       },
       startProgress(total: number) {
         progress = call.startProgress?.(total);
@@ -151,7 +161,7 @@ export const exportRecords = defineTask({
       if (isRemembered && isWhole)
         await changePlace(store, idOf(output), (place) => ({ ...place, stamps })).catch(ignoreReadOnly);
       if (!isRemembered && !isRepeated) await forgetPlace(store, idOf(output)).catch(ignoreReadOnly);
-      return { ...(await withNames(catalogue, summary)), isFile, warnings };
+      return { ...(await withNames(store, catalogue, summary)), isFile, warnings };
     } finally {
       progress?.end();
     }
@@ -167,20 +177,28 @@ function keptOptions({ out: _, remember: __, public: ___, sitePdf, baseUrl, ...o
   };
 }
 
-/** An earlier output must be emptied, but a new one would only look like a result. */
-async function refuseEmpty(store: Store, { place, options }: NewPlace, entries: Entries): Promise<void> {
-  const { unanswered } = entries.summary();
-  if (!unanswered || entries.shown().length > 0) return;
+/** An earlier output must be emptied, but a new one would only look like a result. With `mayWait`, approvals will fill it. */
+async function refuseEmpty(
+  store: Store,
+  { place, options }: NewPlace,
+  entries: Entries,
+  mayWait: boolean,
+): Promise<void> {
+  const { unanswered, awaitingApproval } = entries.summary();
+  const count = unanswered ?? (mayWait ? undefined : awaitingApproval);
+  if (!count || entries.shown().length > 0) return;
   if (await holdsPublicExport(store, place, String(options.to))) return;
   if (!isS3Address(place) && hasSiteState(place)) return;
-  throw new MinutebookError(
-    'partial',
-    `Nothing was written, because an export is public, and nobody has said whether the public may see ${unanswered === 1 ? 'the document' : `the ${unanswered.toLocaleString('en')} documents`}.`,
-    {
-      advice:
-        'For your own use, add --all. To publish, run `minutebook publication FOLDER` with --already-public, --needs-approval or --by-wording.',
-    },
-  );
+  const documents = count === 1 ? 'the document' : `the ${count.toLocaleString('en')} documents`;
+  const [cause, remedy] = unanswered
+    ? [
+        `nobody has said whether the public may see ${documents}`,
+        '`minutebook publication FOLDER` with --already-public, --needs-approval or --by-wording',
+      ]
+    : [`nobody has approved ${documents}`, '`minutebook corrections clear ID`'];
+  throw new MinutebookError('partial', `Nothing was written, because an export is public, and ${cause}.`, {
+    advice: `For your own use, add --all. To publish, run ${remedy}.`,
+  });
 }
 
 function selectionFrom(options: Input): Selection {

@@ -2,12 +2,16 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { unorderedVersions } from '#catalogue/versions/lists.ts';
 import type { EntriesSummary } from '#exports/summary.ts';
+import type { Store } from '#pipeline/store/objects/store.ts';
+import { unfinishedPaths } from '#pipeline/store/records/deliveries.ts';
 import type { UnorderedVersions } from '#schemas/replacement.ts';
 import type { Catalogue } from '../../archive/context.ts';
 
 export interface Named extends Pick<EntriesSummary, 'lacking'> {
   /** The meetings that wait until a person chooses their last version. Omitted if there are none. */
   readonly unordered?: readonly UnorderedVersions[];
+  /** The paths and addresses of the imports that have not ended. Omitted if none is known. */
+  readonly unfinishedImports?: readonly string[];
 }
 
 /** `db` is the full catalogue, after the privacy check. */
@@ -21,10 +25,17 @@ export function namesIn(db: DatabaseSync, { lacking = [] }: Named): Named {
   };
 }
 
-export const withNames = async <Summary extends Named>(
+export async function withNames<Summary extends Named & Pick<EntriesSummary, 'missing'>>(
+  store: Store,
   catalogue: Catalogue,
   summary: Summary,
-): Promise<Summary & Named> => ({
-  ...summary,
-  ...(summary.lacking && (await catalogue.readAsShown((db) => namesIn(db, summary)))),
-});
+): Promise<Summary & Named> {
+  const paths = summary.missing.some(({ reason }) => reason === 'unfinished-import')
+    ? await unfinishedPaths(store)
+    : [];
+  return {
+    ...summary,
+    ...(summary.lacking && (await catalogue.readAsShown((db) => namesIn(db, summary)))),
+    ...(paths.length > 0 && { unfinishedImports: paths }),
+  };
+}

@@ -55,7 +55,7 @@ export const publish = defineTask({
       if (attempt === 1) onChecked?.();
       return publishSite({ ...controls, store, jobs, startStep, beforeWrite }, place, options);
     });
-    const report = await withNames(catalogue, published);
+    const report = await withNames(context.store, catalogue, published);
     if (isRepeated) return report;
     const leftOut = report.leftOut.flatMap(({ documents }) => documents.map(({ id }) => id));
     const dismissed = await readDismissals(context.store);

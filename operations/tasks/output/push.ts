@@ -95,7 +95,7 @@ export const push = defineTask({
     };
     async function pushAlone(own: PushOrder): Promise<PushSummary & Named> {
       await using _lock = remember ? await lockOutput(store, output, signal) : undefined;
-      return await withNames(catalogue, await pushChanges(own));
+      return await withNames(store, catalogue, await pushChanges(own));
     }
     if (!follow) return pushAlone(order);
     return followChanges(order, { intervalMilliseconds: interval * 1000, push: pushAlone, onPush, onRetry });

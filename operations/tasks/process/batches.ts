@@ -25,9 +25,11 @@ async function statusWithUnpublished(context: TaskContext, batch: string): Promi
   const status = await statusOfBatch(context.store, batch);
   if (!status.closed || status.left > 0 || status.documents === 0) return status;
   const { unpublishedAmong } = await import('../publication/unpublished.ts');
-  // While the privacy check fails, no output is written, and each says so.
-  const unpublished = await unpublishedAmong(context, await filesOf(context.store, batch)).catch((error: unknown) => {
-    if (error instanceof MinutebookError) return [];
+  const names = await filesOf(context.store, batch);
+  const unpublished = await unpublishedAmong(context, names).catch((error: unknown) => {
+    // While the privacy check fails, no output is written.
+    if (error instanceof MinutebookError)
+      return Array.from(names, ([id, name]) => ({ id, name, reason: 'damaged' as const }));
     throw error;
   });
   return { ...status, ...(unpublished.length > 0 && { unpublished }) };

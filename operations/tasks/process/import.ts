@@ -15,7 +15,7 @@ import { checkFilters, deliveryOptions, resolveOffer, webOptions } from '#operat
 import { type CompletedRun, completeRun, emptyRun, type RunHooks, type RunPlan } from '#operations/runs/run.ts';
 import { withSourceChanges } from '#operations/runs/successors.ts';
 import { type DeliveryAnswers, openAnswers } from '#operations/updates/answers/delivery.ts';
-import { isLocalPath } from '#operations/updates/sources.ts';
+import { isLocalPath, placeOf } from '#operations/updates/sources.ts';
 import { type Repetition, SourceTracker } from '#operations/updates/tracker.ts';
 import { economyOf } from '#operations/updates/weekly.ts';
 import { listSources } from '#pipeline/jobs/intake/files/listing.ts';
@@ -28,6 +28,7 @@ import { keptOptions } from '#pipeline/stages/edits/kept-options.ts';
 import { openFindingAid } from '#pipeline/stages/edits/metadata/open.ts';
 import { checkModelFiles } from '#pipeline/stages/tagger/model-files.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
+import { endDelivery } from '#pipeline/store/records/deliveries.ts';
 import { resolveConfiguration } from '#pipeline/system/config/options.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { PublicationAnswer, StricterFile } from '#schemas/edits/publication-answer.ts';
@@ -94,7 +95,10 @@ export const importFiles = defineTask({
     await using held = new AsyncDisposableStack();
     held.adopt(await acquireConverter(), (converter) => converter.release());
     const plan = await planImport(context, options, call, tracker, web);
-    if (tracker.isIdle) return { ...(await emptyRun(store)), remembered: await tracker.finishIdle() };
+    if (tracker.isIdle) {
+      await endDelivery(store, plan.paths ?? []);
+      return { ...(await emptyRun(store)), remembered: await tracker.finishIdle() };
+    }
     const early = context.warn(outdatedOffer(plan.offer));
     await checkReportFile(options.report);
     let run = await completeRun(plan, options.jobs ?? context.jobs, call).finally(catalogue.allChanged);
@@ -201,6 +205,7 @@ async function planImport(
   const [catalogue, jobs] = [context.catalogue.customFile(), options.jobs ?? context.jobs];
   return {
     command: 'import',
+    paths: options.paths.map(placeOf),
     store: address,
     configuration,
     optionsOf: keptOptions(store, options),

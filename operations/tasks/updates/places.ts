@@ -15,6 +15,7 @@ import {
 } from '#operations/updates/places.ts';
 import { endTakeDown, readTakeDowns } from '#pipeline/store/edits/take-downs.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
+import { endDelivery, unfinishedPaths } from '#pipeline/store/records/deliveries.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isInside, realPath } from '#pipeline/system/local-paths.ts';
 import { type ListedPlace, listedPlace, type Place } from '#schemas/updates.ts';
@@ -28,8 +29,11 @@ const name = z.string().min(1);
 const listed = (store: Store, place: Place): ListedPlace =>
   listedPlace.parse({ ...place, paused: isPaused(store, place) });
 
-function find(places: readonly Place[], given: string): Place {
-  const found = places.find(({ id, place }) => [id, place].includes(given) || place === path.resolve(given));
+const isNamed = ({ id, place }: Pick<Place, 'id' | 'place'>, given: string): boolean =>
+  [id, place].includes(given) || place === path.resolve(given);
+
+function find<Found extends Pick<Place, 'id' | 'place'>>(places: readonly Found[], given: string): Found {
+  const found = places.find((place) => isNamed(place, given));
   if (found) return found;
   throw new NotFound(`The store remembers no source or output ${given}. \`minutebook sources\` lists them.`);
 }
@@ -53,12 +57,15 @@ export const removePlace = defineTask({
   },
 });
 
-/** A problem that ends and comes back is new again. */
+/** A problem that ends and comes back is new again. It also gives up an unfinished import of that path. */
 export const dismissProblems = defineTask({
   /** `until` spares those that were found after the list was shown. */
   input: z.strictObject({ name, until: z.iso.datetime().optional() }),
   async run({ store }, { name: given, until }) {
-    const { id, place } = find((await readPlaces(store)).places, given);
+    const unfinished = await unfinishedPaths(store);
+    const imports = unfinished.map((place) => ({ id: idOf({ kind: 'folder', place }), place }));
+    const { id, place } = find([...(await readPlaces(store)).places, ...imports], given);
+    if (unfinished.includes(place)) await endDelivery(store, [place]);
     await changePlace(store, id, ({ last, ...rest }) => {
       const problems = last?.problems.map((each) =>
         until && each.since > until ? each : { ...each, dismissed: true },

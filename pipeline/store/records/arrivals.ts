@@ -1,7 +1,6 @@
 // Stores where and when each file arrived. The key has all but the path, so that a listing gives the order of versions.
 //
 //   arrivals/<id>/<kind>.<time>.<run>.<delivery>.<place>.<name>.<size>   the path; times are in milliseconds
-//   arrivals/unfinished/<delivery>                                       empty; until an import has ended
 //   arrivals/complete                                                    empty; those of earlier releases are stored too
 import { hash } from 'node:crypto';
 import PQueue from 'p-queue';
@@ -40,7 +39,7 @@ const whereabouts = z.object({
 });
 export type Whereabouts = z.infer<typeof whereabouts>;
 
-const [prefix, unfinished, complete] = ['arrivals/', 'arrivals/unfinished/', 'arrivals/complete'];
+const [prefix, complete] = ['arrivals/', 'arrivals/complete'];
 const keyPattern = /^arrivals\/(\w{64})\/(import|queue|again|pages)\.(\d+)\.(\d+)\.(\d+)\.(\w+)\.(\w+)\.(\d+)$/;
 /** Hides the latency of S3. More files than `maxListedSingly` are found sooner by listing all. */
 const [requestsAtOnce, maxListedSingly] = [16, 100];
@@ -121,22 +120,3 @@ export async function storeArrival(
   for (const each of isAttempt ? own : []) if (each.kind === 'again') await store.delete(keyOf(each));
   return true;
 }
-
-/** Gives the `delivery` of an import that starts at `run`. */
-export async function beginDelivery(store: Store, run: string): Promise<string> {
-  const [earlier] = await unfinishedDeliveries(store);
-  if (earlier) return isoOf(earlier.slice(unfinished.length));
-  await store.putIfAbsent(`${unfinished}${Date.parse(run)}`, new Uint8Array());
-  return run;
-}
-
-export async function endDelivery(store: Store): Promise<void> {
-  for (const key of await unfinishedDeliveries(store)) await store.delete(key);
-}
-
-/** True while an import is under way, and after one that was interrupted. */
-export const hasUnfinishedDelivery = async (store: Store): Promise<boolean> =>
-  (await unfinishedDeliveries(store)).length > 0;
-
-const unfinishedDeliveries = async (store: Store): Promise<string[]> =>
-  (await Array.fromAsync(store.list(unfinished), ({ key }) => key)).filter((key) => /\/\d{1,15}$/.test(key));

@@ -22,6 +22,25 @@ it('starts a new series only when a dataset is refilled', async () => {
   expect(new Set([first, second, await series('february')]).size).toBe(3);
 });
 
+it('knows the store of a website that names none by its meetings', async () => {
+  const { at, must, run, save } = clerkIn();
+  await save('one-in/december.pdf', meetings.december);
+  await save('other-in/january.pdf', meetings.january);
+  for (const store of ['one', 'other'])
+    await must('import', `${store}-in`, '--already-public', '--ocr', 'never', '--store', store);
+  const command = ['publish', '--no-pdf', '--out', 'site', '--store'];
+  await must(...command, 'one');
+  const manifest = at('site/.minutebook/manifest.ndjson');
+  fs.writeFileSync(manifest, fs.readFileSync(manifest, 'utf8').replace(/"store":"[\w-]+",/, ''));
+  expect(await run(...command, 'other')).toMatchObject({ code: 1, stderr: expect.stringContaining('another store') });
+  await must(...command, 'one');
+
+  const workbook = ['export', '--to', 'xlsx', '--out', 'minutes.xlsx', '--store'];
+  await must(...workbook, 'one');
+  expect(await run(...workbook, 'other')).toMatchObject({ code: 1, stderr: expect.stringContaining('another store') });
+  await must(...workbook, 'one');
+});
+
 it.each(['export --to json', 'export --to csv', 'publish --no-pdf'])(
   '%s refuses another store with the same file, but not its own in another place',
   async (words) => {

@@ -11,7 +11,7 @@ import { addProfiles, currentProfiles } from '#pipeline/stages/profiles/reposito
 import { checkModelFiles } from '#pipeline/stages/tagger/model-files.ts';
 import { openStore } from '#pipeline/store/objects/address.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { beginDelivery, endDelivery } from '#pipeline/store/records/arrivals.ts';
+import { beginDelivery, endDelivery } from '#pipeline/store/records/deliveries.ts';
 import { openRunLog, type RunLog } from '#pipeline/store/records/run-log.ts';
 import type { Build } from '#pipeline/system/config/build.ts';
 import type { Configuration } from '#pipeline/system/config/configuration.ts';
@@ -23,6 +23,8 @@ import { borrowed, openLocalPool } from './pools.ts';
 export interface RunOptions extends Pick<IntakeContext, 'onLeftOut' | 'optionsOf'> {
   /** Name of the command, for the run log. */
   readonly command: string;
+  /** Of an import: its absolute paths, and its addresses without secrets. */
+  readonly paths?: readonly string[];
   /** Address of the store, null to keep nothing. */
   readonly store: string | null;
   readonly configuration: Configuration;
@@ -93,7 +95,8 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
     };
     const { signal } = session;
     const stop = await runBatch({ entries, pool, store, build, signal, log, retry, onOutcome });
-    if (log && session.command === 'import' && stop === null && !signal.aborted) await endDelivery(store);
+    if (log && session.command === 'import' && stop === null && !signal.aborted)
+      await endDelivery(store, session.paths ?? []);
     return { outcomes, stop, runId: log?.runId, hadProfiles, seconds: seconds() };
   } finally {
     await pool.close();
@@ -102,9 +105,9 @@ export async function runDocuments(session: RunOptions): Promise<RunResult> {
   }
 }
 
-async function startLog(store: Store, build: Build, { command, jobs, total }: RunOptions): Promise<RunLog> {
+async function startLog(store: Store, build: Build, { command, jobs, total, paths = [] }: RunOptions): Promise<RunLog> {
   const run = new Date().toISOString();
-  const delivery = command === 'import' ? await beginDelivery(store, run) : run;
+  const delivery = command === 'import' ? await beginDelivery(store, run, paths) : run;
   const log = openRunLog(store, { kind: 'import', run, delivery });
   log.write({ event: 'started', command, version: build.version, jobs, documents: total });
   return log;
