@@ -87,7 +87,9 @@ export async function updateEachOutput(
     }));
     signal.throwIfAborted();
     if (result === null) return { ...pausedResult(output), state: 'forgotten' as const, problems: [forgotten] };
-    const saved = await saveResult(store, output, result);
+    // The stored count tells a dataset that is gone from one that was never written, so a failure keeps it.
+    const count = result.state === 'failed' ? (output.last?.count ?? 0) : result.count;
+    const saved = { ...(await saveResult(store, output, { ...result, count })), count: result.count };
     const before = earlier.find(({ id }) => id === output.id);
     return joinResults(before, result.isSame && !force ? { ...saved, state: 'unchanged' } : saved);
   });

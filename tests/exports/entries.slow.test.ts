@@ -170,7 +170,7 @@ it('keeps a copy of an edited file outside the export, and says so', async () =>
 
 it('counts an interrupted import until its own paths are imported or dismissed', async () => {
   const { root, store, must, save, run, update, exported, text } = await office('--already-public');
-  const [big, wrong] = ['big-box', 'wrong-box'].map((name) => path.join(fs.realpathSync(root), name));
+  const [big = '', wrong = ''] = ['big-box', 'wrong-box'].map((name) => path.join(fs.realpathSync(root), name));
   await exported('csv', '--out', 'tables');
   await beginDelivery(await store(), new Date().toISOString(), [big, wrong]);
   await save('in/december.pdf', meetings.december);
