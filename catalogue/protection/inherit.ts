@@ -46,6 +46,7 @@ import { nameMasks, spellingsIn } from './spellings.ts';
 import { withStanding } from './standing.ts';
 import { takenDownIds } from './taken-down.ts';
 import { possibleVersions } from './unreadable.ts';
+import { addVolumeKeys } from './volumes.ts';
 
 export interface Inheritance {
   readonly id: string;
@@ -248,14 +249,6 @@ export async function inheritProtection(
     if (documents[id]) documents[id] = { ...documents[id], hold: 'superseded', awaits: undefined, isUnordered: true };
   addVolumeKeys(documents);
   return { documents, inheritances };
-}
-
-function addVolumeKeys(documents: Record<string, CheckedDocument>): void {
-  for (const meetings of Map.groupBy(Object.entries(documents), ([, { file }]) => file).values()) {
-    if (meetings.length < 2) continue;
-    const volumeKey = keyOf(meetings.map(([id, { version }]) => `${id} ${version}`).sort());
-    for (const [id, document] of meetings) documents[id] = { ...document, volumeKey };
-  }
 }
 
 /** A record that cannot be made again lacks a stored input, which withholds it. */
