@@ -12,7 +12,7 @@ interface Found {
   readonly suspected: readonly Header[];
 }
 
-/** Without the openings that lie within the listed items. Below the last, a page with attendees starts another meeting. */
+/** Without the openings that lie within the listed items. Below the last, a header with attendees starts another meeting. */
 export function outsideListedItems(found: Found, text: RowText, layout: Layout): Found {
   const entries = confirmedContents(layout);
   const starts = entries.flatMap(({ start }) => start ?? []);
@@ -32,9 +32,13 @@ export function outsideListedItems(found: Found, text: RowText, layout: Layout):
       .map(entryOf),
   );
   if (holders.size > 1 && 2 * holders.size >= starts.length) return found;
-  const next = found.headers.findIndex(
-    (each, i) => i > 0 && entryOf(each) === starts.length - 1 && each.opensPage && isHeader(each.rows),
-  );
-  const later = next < 0 ? [] : found.headers.slice(next);
-  return { headers: [...found.headers.slice(0, 1), ...later], isPacket: found.isPacket && next > 0, suspected: [] };
+  const last = found.headers.slice(1).filter((each) => entryOf(each) === starts.length - 1);
+  const next = last.findIndex(({ rows }) => isHeader(rows));
+  const later = next < 0 ? [] : last.slice(next);
+  return {
+    headers: [...found.headers.slice(0, 1), ...later],
+    isPacket: found.isPacket && later.length > 0,
+    suspected:
+      later.length > 0 ? [] : [...last, ...found.suspected.filter((each) => entryOf(each) === starts.length - 1)],
+  };
 }

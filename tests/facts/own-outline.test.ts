@@ -95,6 +95,21 @@ describe('a table of contents', () => {
     ).toEqual(titles.map((title, i) => `${i + 7} ${title} (adopted)`));
   });
 
+  it('reads a title that wraps beside its number', async () => {
+    const [start, rest] = ['Ansøgning om tilskud til ny belysning og nye bænke på molen ved', 'den gamle havn'];
+    const list = `1.|@110 Ny mole|@520 3\n2.|@110 ${start}\n@110 ${rest}|@520 4\n3.|@110 Kran|@520 5`;
+    const texts = [
+      `#1. Ny mole\n\n${item('Godkendt.')}`,
+      `#2. ${start}\n#${rest}\n\n${item('Udsat.')}`,
+      `#3. Kran\n\n${item('Godkendt.')}`,
+    ];
+    expect(await read(pages(cover, list, ...texts))).toEqual([
+      '1 Ny mole (adopted)',
+      `2 ${start} ${rest} (postponed)`,
+      '3 Kran (adopted)',
+    ]);
+  });
+
   it('may have a single entry', async () => {
     expect(await read(pages(cover, contents(['Ny mole', 3]), item('Godkendt.')))).toEqual(['Ny mole (adopted)']);
   });

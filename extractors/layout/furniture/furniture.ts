@@ -170,7 +170,9 @@ function isAmountInRow({ line, row: [first] }: EdgeLine, found: ReadonlyMap<Line
 const sectionLabels = new Set(
   lexicons.flatMap(({ language }) =>
     language.sections.labels.flatMap(([role, all]) =>
-      ['background', 'recommendation', 'decision'].includes(role) ? all : [],
+      ['background', 'recommendation', 'decision'].includes(role)
+        ? all.map((phrase) => phrase.replace(/^\[.{1,9}\] /u, ''))
+        : [],
     ),
   ),
 );

@@ -19,21 +19,29 @@ const t = {
   alignmentPt: 8,
   /** Share of the page's width that a row fills if nothing parts its title from its page number. */
   fullRow: 0.8,
+  /** Share of the page's width beyond which the first line of a title ends that wraps. */
+  wrappedRow: 0.6,
   /** A title without leaders that ends within this many font sizes of its page number may be cut off. */
   cutGapEm: 3,
 } as const;
 
-export interface ContentsRow {
-  /** The ways to read its title, the longest first: the lines above it may be its beginning. */
-  readonly titles: readonly Span[];
+export interface RowReading {
+  readonly title: Span;
   /** The cells in front of the title, such as its number. */
   readonly lead: Span | null;
+  /** Its left edge in points. */
+  readonly indent: number;
+}
+
+export interface ContentsRow {
+  /** The longest first: the rows above it may be the beginning of its title. */
+  readonly readings: readonly RowReading[];
+  /** The one to take if no heading confirms any. */
+  readonly likeliest: RowReading;
   /** The page that it gives. */
   readonly target: number;
   readonly hasLeaders: boolean;
   readonly mayBeCut: boolean;
-  /** Its left edge in points. */
-  readonly indent: number;
   /** The page that it is on. */
   readonly page: number;
   readonly blocks: readonly Block[];
@@ -62,7 +70,7 @@ export function contentsLists(layout: Layout): ContentsRow[][] {
     .filter(([first]) => first && first.last.line.page <= t.frontPages)
     .map((run) =>
       run.flatMap((row, i) => {
-        const above = rows.slice((run[i - 1]?.at ?? Math.max(0, row.at - 2) - 1) + 1, row.at).flat();
+        const above = rows.slice((run[i - 1]?.at ?? Math.max(0, row.at - 2) - 1) + 1, row.at);
         return entryOf(row, above, run, layout) ?? [];
       }),
     );
@@ -103,31 +111,51 @@ function continues(above: Numbered, below: Numbered): boolean {
   return isInLine && below.at - above.at <= t.rowsBetween + 1 && below.target >= above.target;
 }
 
-function entryOf(row: Numbered, above: readonly Cell[], run: readonly Numbered[], layout: Layout): ContentsRow | null {
+function entryOf(
+  row: Numbered,
+  above: readonly Cell[][],
+  run: readonly Numbered[],
+  layout: Layout,
+): ContentsRow | null {
   const { text } = layout;
   const { cells, last, target } = row;
   const own = cells.map((cell) => (cell === last ? { ...cell, end: row.end } : cell));
-  const letters = ({ start, end }: Span): number => text.slice(start, end).replaceAll(/\P{L}/gu, '').length;
-  const cell = own.reduce((best, each) => (letters(each) > letters(best) ? each : best));
-  const [first = cell] = cells;
-  if (letters(cell) < 2) return null;
+  const cell = wordiest(own, text);
+  const [first] = cells;
+  if (!cell || !first) return null;
   const { block, line } = cell;
   const isShared = run.some((other) => other !== row && other.cells.some((each) => each.block === block));
-  const wrapped = above.find((each) => each.block === block);
+  const wrapped = above.flat().find((each) => each.block === block);
   const start = isShared ? (wrapped ?? cell).start : block.start;
   const whole = text.slice(start, isShared || block === last.block ? cell.end : block.end);
   const printed = whole.replace(/(?:[.·…_] ?){2,400} ?$|[… ]{1,3}$/u, '');
   const end = start + printed.length;
-  const earlier = above.filter((each) => each.end <= start && each.line.page === line.page && !each.block.cell);
+  const readingFrom = (from: number, { start, line }: Cell): RowReading => ({
+    title: { start: from, end },
+    lead: start < from ? { start, end: from } : null,
+    indent: Math.min(line.box[0], block.lines[0]?.box[0] ?? Infinity),
+  });
+  const earlier = above.flatMap((cells) => {
+    const [opening, words] = [cells[0], wordiest(cells, text)];
+    if (!opening || !words || words.end > start || words.line.page !== line.page || first.end <= start) return [];
+    const isFull = right(words.line.box) > t.wrappedRow * (layout.pages[line.page - 1]?.width ?? Infinity);
+    return { reading: readingFrom(words.start, opening), isFull };
+  });
+  const alone = readingFrom(start, first);
   const hasLeaders = own.some((each) => leadersAtEnd.test(text.slice(Math.max(each.start, each.end - 9), each.end)));
   return {
-    titles: [...earlier.map((each) => ({ start: each.start, end })), { start, end }],
-    lead: first.end <= start ? { start: first.start, end: start } : null,
+    readings: [...earlier.map(({ reading }) => reading), alone],
+    likeliest: earlier[earlier.findLastIndex(({ isFull }) => !isFull) + 1]?.reading ?? alone,
     target,
     hasLeaders,
     mayBeCut: !hasLeaders && (line === last.line || last.line.box[0] - right(line.box) < t.cutGapEm * line.size),
-    indent: Math.min(first.line.box[0], block.lines[0]?.box[0] ?? Infinity),
     page: line.page,
     blocks: cells.map((each) => each.block),
   };
+}
+
+/** The cell with the title. */
+function wordiest(cells: readonly Cell[], text: string): Cell | undefined {
+  const letters = ({ start, end }: Span): number => text.slice(start, end).replaceAll(/\P{L}/gu, '').length;
+  return cells.filter((cell) => letters(cell) > 1).sort((a, b) => letters(b) - letters(a))[0];
 }

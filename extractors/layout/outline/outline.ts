@@ -1,8 +1,8 @@
 // The outline that a file gives of itself, in a table of contents or in bookmarks, as far as its pages confirm it.
 import { memoised } from '#extractors/text/memoised.ts';
-import { type Span, sliceOf } from '#extractors/text/span.ts';
+import { sliceOf } from '#extractors/text/span.ts';
 import { type Layout, type Line, right } from '../model.ts';
-import { type ContentsRow, contentsLists } from './contents-rows.ts';
+import { type ContentsRow, contentsLists, type RowReading } from './contents-rows.ts';
 import { findTitle, linesByPage, type PrintedTitle, type Search } from './titles.ts';
 
 const t = {
@@ -24,7 +24,7 @@ const t = {
 
 export interface OutlineEntry {
   /** Null for a bookmark, whose words are hidden text. */
-  readonly row: (ContentsRow & { readonly title: Span }) | null;
+  readonly row: (ContentsRow & RowReading) | null;
   /** Null if its page prints no heading. */
   readonly printed: PrintedTitle | null;
   /** The offset at which it starts; null if it has no text. */
@@ -52,22 +52,24 @@ function placed(rows: readonly ContentsRow[], shift: number, annexPages: number,
   const lines = linesByPage(layout);
   const [first, last] = [rows[0], rows.at(-1)];
   if (!first || !last || first.target + shift < last.page || last.target + shift > layout.pages.length + 1) return [];
-  const indents = rows.map(({ indent }) => indent).sort((a, b) => a - b);
-  const steps = indents.filter((indent, i) => indent - (indents[i - 1] ?? -Infinity) > t.indentPt);
   let from = last.blocks.at(-1)?.end ?? 0;
   let added = shift;
-  const entries: OutlineEntry[] = [];
+  const found: (Omit<OutlineEntry, 'depth'> & { row: RowReading })[] = [];
   for (const [i, row] of rows.entries()) {
     const page = row.target + added;
-    const { title, printed } = headingOf(row, { page, from, mayBeCut: row.mayBeCut }, i > 0 ? annexPages : 0, layout);
+    const { reading, printed } = headingOf(row, { page, from, mayBeCut: row.mayBeCut }, i > 0 ? annexPages : 0, layout);
     if (!printed && annexPages > 0) return [];
     if (printed) [from, added] = [printed.end, printed.line.page - row.target];
     const top = rows[i + 1]?.target === row.target ? undefined : lines.get(page)?.[0];
     const start = printed?.from ?? top?.words[0]?.start ?? null;
-    entries.push({ row: { ...row, title }, printed, start, depth: steps.findLastIndex((step) => step <= row.indent) });
+    found.push({ row: { ...row, ...reading }, printed, start });
   }
+  const indents = found.map(({ row }) => row.indent).sort((a, b) => a - b);
+  const steps = indents.filter((indent, i) => indent - (indents[i - 1] ?? -Infinity) > t.indentPt);
+  const entries = found.map((each) => ({ ...each, depth: steps.findLastIndex((step) => step <= each.row.indent) }));
   const isNext = first.target + shift === last.page + 1;
-  if (entries.every(({ printed }) => printed)) return rows.length > 1 || isNext || first.hasLeaders ? entries : [];
+  if (entries.every(({ printed }) => printed))
+    return rows.length > 1 || (isNext && shift === 0) || first.hasLeaders ? entries : [];
   const isList =
     rows.some(({ hasLeaders }) => hasLeaders) || 2 * entries.filter((each) => each.printed).length > rows.length;
   return isList && isNext && shift === 0 && opensPages(entries, layout) ? fromPageTops(entries, layout) : [];
@@ -79,13 +81,13 @@ function headingOf(
   search: Search,
   further: number,
   layout: Layout,
-): { title: Span; printed: PrintedTitle | null } {
+): { reading: RowReading; printed: PrintedTitle | null } {
   for (let page = search.page; page <= search.page + further; page++)
-    for (const title of row.titles) {
-      const printed = findTitle(sliceOf(layout.text, title), layout, { ...search, page });
-      if (printed && (page === search.page || opensPage(printed.line, layout))) return { title, printed };
+    for (const reading of row.readings) {
+      const printed = findTitle(sliceOf(layout.text, reading.title), layout, { ...search, page });
+      if (printed && (page === search.page || opensPage(printed.line, layout))) return { reading, printed };
     }
-  return { title: row.titles.at(-1) ?? { start: 0, end: 0 }, printed: null };
+  return { reading: row.likeliest, printed: null };
 }
 
 /** Where each item is on a new page, its page shows where it starts, even without a heading. */

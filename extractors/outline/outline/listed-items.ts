@@ -14,7 +14,7 @@ import { type Entry, levelsOf, markAt } from './listed-entries.ts';
 import { unlistedLevels } from './unlisted-headings.ts';
 
 /** Before calibration. */
-const confidence = 0.97;
+const confidence = 0.998;
 /** The share of the entries that has a trait of the whole list. */
 const mostEntries = 0.8;
 /** Entries of a list that has neither numbers, labels nor pages of its own. Fewer may be the lines of the title. */

@@ -1,5 +1,8 @@
 // Judges the guessed headings of a document that gives its own outline. What is not listed is at most a sub-item.
+import { spansIn } from '#extractors/annotations/spans.ts';
 import { linesIn } from '#extractors/layout/evidence.ts';
+import type { Block } from '#extractors/layout/model.ts';
+import { opensPage } from '#extractors/layout/outline/outline.ts';
 import { titleKey } from '#extractors/layout/outline/titles.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { compareProminence } from '../headings/prominence.ts';
@@ -23,32 +26,42 @@ export function unlistedLevels<G extends Guess>(
   const levels = new Map(
     guesses.filter(({ heading }) => from <= heading.start && heading.end <= to).map((each) => [each, each.level]),
   );
+  // An agenda system starts each item on a page, and lists them all.
+  const isPaged = listed.every(({ heading }) =>
+    linesIn(layout, heading)
+      .slice(0, 1)
+      .every((line) => opensPage(line, layout)),
+  );
   for (const [i, item] of listed.entries()) {
     const next = listed[i + 1];
     const text = { start: item.heading.end, end: next?.start ?? layout.bodyEnd };
-    const inner = guesses.filter(({ heading, title }) => {
-      const [words, own] = [titleKey(sliceOf(folded, title)), titleKey(sliceOf(folded, item.title))];
-      return heading.start >= text.start && heading.end <= text.end && !own.startsWith(words);
-    });
-    const labelsIn = ({ start, end }: Span) =>
-      layout.blocks.filter((block) => block.start >= start && block.end <= end && isItemLabel(source, block));
+    const own = titleKey(sliceOf(folded, item.title));
+    const inner = guesses.filter(
+      ({ heading, title }) =>
+        heading.start >= text.start && heading.end <= text.end && !own.startsWith(titleKey(sliceOf(folded, title))),
+    );
+    const labelsIn = (span: Span): Block[] =>
+      spansIn(layout.blocks, span).filter(
+        (block) => block.start >= span.start && block.end <= span.end && isItemLabel(source, block),
+      );
     const decided = inner.filter(({ heading }, k) =>
       labelsIn({ start: heading.end, end: inner[k + 1]?.heading.start ?? text.end }).some(
         (block) => sectionLabel(layout, folded, lexicon, block)?.role === 'decision',
       ),
     );
     const opensWithMatter = labelsIn({ ...text, end: inner[0]?.heading.start ?? text.start }).length === 0;
-    const hasCases = inner.some(({ number }) => number?.startsWith(`${item.number}.`));
+    const takesDecision = decided.length === 1 && decided[0] === inner.at(-1);
     // Between the labels of one item, headings only divide its text.
     const isDivided =
       decided.filter(({ number }) => number || opensWithMatter).length > 1 ||
-      (hasCases ? decided.at(-1) !== inner.at(-1) : inner.length > 0 && labelsIn(text).length === 0);
+      (inner.length > 0 && labelsIn(text).length === 0) ||
+      (!isPaged && opensWithMatter && !takesDecision);
     let above: Guess = item;
     for (const guess of inner)
       if (fillsGap(guess, above, next, source)) {
         levels.set(guess, item.level);
         above = guess;
-      } else if (isDivided && (guess.number || !labelRole(sliceOf(folded, guess.title), lexicon)))
+      } else if (isDivided && (guess.number || !isPaged || !labelRole(sliceOf(folded, guess.title), lexicon)))
         levels.set(guess, Math.max(2, guess.level));
   }
   return levels;
