@@ -141,7 +141,7 @@ function entryOf(
     const isFull = right(words.line.box) > t.wrappedRow * (layout.pages[line.page - 1]?.width ?? Infinity);
     return { reading: readingFrom(words.start, opening), isFull };
   });
-  const alone = readingFrom(start, first);
+  const alone = readingFrom(start, above.find((cells) => wrapped && cells.includes(wrapped))?.[0] ?? first);
   const hasLeaders = own.some((each) => leadersAtEnd.test(text.slice(Math.max(each.start, each.end - 9), each.end)));
   return {
     readings: [...earlier.map(({ reading }) => reading), alone],

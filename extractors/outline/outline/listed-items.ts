@@ -1,8 +1,7 @@
 // Takes the items from the outline that the document gives of itself, if that is an outline of its items.
-import { spansIn } from '#extractors/annotations/spans.ts';
 import { type Block, firstLine } from '#extractors/layout/model.ts';
 import { bookmarkedEntries, confirmedContents, opensPage } from '#extractors/layout/outline/outline.ts';
-import { overlaps, sliceOf, trimmed } from '#extractors/text/span.ts';
+import { overlaps, type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Candidate } from '../headings/heading.ts';
 import { namesSession } from '../headings/item-references.ts';
 import { compareProminence } from '../headings/prominence.ts';
@@ -48,15 +47,16 @@ function areItems(
   source: SourceText,
 ): boolean {
   const { layout } = source;
+  const blocksIn = (span: Span): Block[] => layout.blocks.filter((block) => overlaps(block, span));
   // What was decided above the list shows that it belongs to a paper that is bound in. A column of it may be headed "Decision".
-  const front = spansIn(layout.blocks, { start: 0, end: headings[0]?.start ?? 0 });
+  const front = blocksIn({ start: 0, end: headings[0]?.start ?? 0 });
   const listTable = front.find(({ contents }) => contents)?.cell?.table ?? -1;
   if (front.some((block) => block.cell?.table !== listTable && hasDecisionCue(source, block))) return false;
   const top = entries.filter(({ depth }) => depth === 1);
   const most = (test: (entry: Entry, i: number) => unknown): boolean =>
     top.filter(test).length >= mostEntries * top.length;
   const textOf = ({ printed, start }: Entry, i: number): Block[] =>
-    spansIn(layout.blocks, { start: (printed?.end ?? start ?? 0) + 1, end: top[i + 1]?.start ?? layout.bodyEnd });
+    blocksIn({ start: (printed?.end ?? start ?? 0) + 1, end: top[i + 1]?.start ?? layout.bodyEnd });
   if (most(({ row, printed }) => row && (!printed || opensPage(printed.line, layout)))) return true;
   const [first] = top.flatMap(({ printed }) => printed?.line ?? []);
   const areAlike = most(({ printed }) => first && printed && compareProminence(printed.line, first) === 0);

@@ -1,5 +1,4 @@
 // Judges the guessed headings of a document that gives its own outline. What is not listed is at most a sub-item.
-import { spansIn } from '#extractors/annotations/spans.ts';
 import { linesIn } from '#extractors/layout/evidence.ts';
 import type { Block } from '#extractors/layout/model.ts';
 import { opensPage } from '#extractors/layout/outline/outline.ts';
@@ -32,6 +31,8 @@ export function unlistedLevels<G extends Guess>(
       .slice(0, 1)
       .every((line) => opensPage(line, layout)),
   );
+  const labels = layout.blocks.filter((block) => isItemLabel(source, block));
+  const labelsIn = (span: Span): Block[] => labels.filter(({ start, end }) => start >= span.start && end <= span.end);
   for (const [i, item] of listed.entries()) {
     const next = listed[i + 1];
     const text = { start: item.heading.end, end: next?.start ?? layout.bodyEnd };
@@ -40,10 +41,6 @@ export function unlistedLevels<G extends Guess>(
       ({ heading, title }) =>
         heading.start >= text.start && heading.end <= text.end && !own.startsWith(titleKey(sliceOf(folded, title))),
     );
-    const labelsIn = (span: Span): Block[] =>
-      spansIn(layout.blocks, span).filter(
-        (block) => block.start >= span.start && block.end <= span.end && isItemLabel(source, block),
-      );
     const decided = inner.filter(({ heading }, k) =>
       labelsIn({ start: heading.end, end: inner[k + 1]?.heading.start ?? text.end }).some(
         (block) => sectionLabel(layout, folded, lexicon, block)?.role === 'decision',
