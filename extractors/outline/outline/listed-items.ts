@@ -63,7 +63,9 @@ function areItems(
   if (!areAlike || 2 * top.filter((each, i) => textOf(each, i).length > 0).length <= top.length) return false;
   const passedOver = [...unlistedLevels(guessed, headings, source).keys()].filter(({ level }) => level === 1).length;
   const isLabelled = most((each, i) => textOf(each, i).some((block) => isItemLabel(source, block)));
-  if (most(({ mark }) => mark) || (isLabelled && top.length > 1)) return 2 * passedOver <= top.length;
+  if (isLabelled && top.length > 1) return 2 * passedOver <= top.length;
+  // The numbers of plain minutes show their items better than their bookmarks do.
+  if (most(({ mark }) => mark)) return (isLabelled || most(({ row }) => row)) && 2 * passedOver <= top.length;
   return top.length >= minPlainEntries && passedOver === 0 && front.length > 0;
 }
 
