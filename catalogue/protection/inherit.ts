@@ -3,21 +3,18 @@
 // It also withholds the files of closed attachments, and masks in an original what its PDF blacks out.
 // They are saved as corrections, so they outlive the version that they came from, and a person can undo each.
 
-import { anchorEdits, positionOf } from '#pipeline/jobs/review/corrections/changes.ts';
-import { maskChange } from '#pipeline/jobs/review/corrections/publication.ts';
+import { positionOf } from '#pipeline/jobs/review/corrections/changes.ts';
 import type { Archive } from '#pipeline/jobs/review/corrections/save.ts';
 import { readCorrections, withLayout } from '#pipeline/jobs/review/corrections/state.ts';
 import { historyFault } from '#pipeline/public/history.ts';
 import type { CheckedDocument, Hold } from '#pipeline/public/protected-store.ts';
-import { addedCorrection, carriedCorrection, unplacedMask } from '#pipeline/stages/edits/added-corrections.ts';
-import type { LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
+import { addedCorrection, carriedCorrection } from '#pipeline/stages/edits/added-corrections.ts';
 import { appendInput } from '#pipeline/store/edits/repository.ts';
 import { survivingText } from '#pipeline/store/records/quarantine.ts';
 import { documentState } from '#pipeline/store/records/repository.ts';
 import { inputsOfVersion } from '#pipeline/store/records/versions.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { ignoreReadOnly } from '#pipeline/system/system-errors.ts';
-import type { Change } from '#schemas/edits/correction.ts';
 import type { ReadCatalogue } from '../database.ts';
 import { readFilings } from '../links/bodies/public.ts';
 import { isNamedDraft } from '../links/papers/names.ts';
@@ -32,6 +29,7 @@ import { arrivalOf, storedVersionsIn } from '../versions/tables.ts';
 import { carriedCorrections } from '../versions/taking-over/corrections.ts';
 import { restrictionHolds, takeOverMetadata, takeOverWithdrawal } from '../versions/taking-over/files.ts';
 import { partingsIn, takeBack } from '../versions/taking-over/parting.ts';
+import { changesFor } from './changes.ts';
 import { withGivenNames } from './given-names.ts';
 import { hasInherited, hidesText, keyOf, logIn, type Meeting, type Protection, readProtected } from './meeting.ts';
 import { neededIn, neededInPublic, sourceIds } from './needed.ts';
@@ -286,20 +284,4 @@ async function inherit(
   await rebuildIfPossible(archive, document.fileId);
   const hasLapsed = (await readProtected(store, id))?.record.review?.clearance === 'lapsed';
   return { id, name: file.name, added, hasLapsed };
-}
-
-function changesFor(protection: Protection, pages: LaidOutRecord | null): Change[] {
-  const { quote, places = [], closed, everywhere, archive, isUnplaced } = protection;
-  if (isUnplaced || pages === null) return [unplacedMask(quote)];
-  if (closed)
-    return anchorEdits(
-      pages,
-      closed.map((fact) => ({ op: 'close', fact })),
-      null,
-    );
-  const masks = places.map((selection) => maskChange(pages, { op: 'mask', selection }));
-  const lines = masks.flatMap((mask) => (mask.op === 'mask' ? mask.lines : []));
-  const source = archive === undefined ? {} : { archive };
-  if (!everywhere) return masks.map((mask) => ({ ...mask, ...source }));
-  return [{ op: 'mask', quote, lines: [], everywhere: lines.map(({ anchor }) => anchor), ...source }];
 }

@@ -2,6 +2,7 @@
 import { lowConfidence } from '#extractors/confidence/low-confidence.ts';
 import { maskedName } from '#schemas/redacted-text.ts';
 import { decided, deferred, pending, settledByUser, sqlList } from '../outcomes.ts';
+import { facetColumns } from './facets.ts';
 import { givenByUser } from './meetings.ts';
 import { money, payeeName, totalsCover } from './sums.ts';
 
@@ -116,13 +117,6 @@ const unknownVoters = [
     `SELECT '${kind}' AS kind, ${name} AS name, ${meetingColumns}, ${itemColumns}, x.page, ${bodyColumns}
       FROM ${from} ${throughItem} WHERE ${isUnlinked} AND ${name} <> '${maskedName}'`,
 );
-
-const facetColumns = {
-  keyword: 'keywords',
-  person: 'mentioned_people',
-  organization: 'mentioned_organizations',
-  place: 'mentioned_places',
-};
 
 /** Characters. A longer decision mostly does something else, and only has a word such as "deferred" in it. */
 const longDeferral = 300;

@@ -4,7 +4,6 @@ import { memoised } from '#catalogue/memoised.ts';
 import { stemOf } from '#catalogue/search/stems.ts';
 import { wordList } from '#catalogue/word-lists.ts';
 import { withinOneEdit } from '#extractors/text/similarity.ts';
-import { hasSwappedLetters } from '../name-forms.ts';
 import { nameWords } from '../names.ts';
 import { rules } from '../rules.ts';
 
@@ -273,21 +272,11 @@ export function extraWords(
   return left.length > 0 && right.length > 0 ? null : [...left, ...right];
 }
 
-const isLabel = (word: string): boolean => word.length === 1 || /^\d|\d$/.test(word);
+export const isLabel = (word: string): boolean => word.length === 1 || /^\d|\d$/.test(word);
 
 export function isMisspelled(one: string, other: string): boolean {
   if (Math.min(one.length, other.length) < rules.minFuzzyWord || isLabel(one) || isLabel(other)) return false;
   return withinOneEdit(one, other);
-}
-
-/** True if two names differ by a slip in one word. "Board" and "Boards" are both right, but "Committe" names no body. */
-export function differBySlip(one: string, other: string): boolean {
-  const [words, others] = [nameWords(one), nameWords(other)];
-  const [pair, second] = words.flatMap((word, at) => (word === others[at] ? [] : [[word, others[at] ?? '']]));
-  const [short = '', long = ''] = pair?.toSorted((left, right) => left.length - right.length) ?? [];
-  if (words.length !== others.length || !pair || second || [short, long].some(isLabel)) return false;
-  if (long.startsWith(short) && namesBody(short) === namesBody(long)) return false;
-  return long.length >= rules.minFuzzyWord - 1 && (withinOneEdit(short, long) || hasSwappedLetters(short, long));
 }
 
 /** Also matches an inflection or a compound: "Elmpark", "Elmparken". */

@@ -16,6 +16,7 @@ import { startRelay } from '../../servers/relay.ts';
 import { pdfOf, type Wording } from '../revisions.ts';
 import { clerkIn } from './clerk.ts';
 import { agenda, councilMeetings, follow, type Meeting, takeDowns, type Version } from './council.ts';
+import { editAndUndo, shifted } from './undone-join.ts';
 
 const firstSeed = Number(process.env.FUZZ_SEED ?? 1);
 const seeds = Array.from({ length: Number(process.env.FUZZ_CASES ?? 1) }, (_, index) => firstSeed + index);
@@ -24,11 +25,6 @@ const maxSteps = 36;
 
 const counted = `SELECT m.id, a.payee = 'Ashby Ltd' AS fixed FROM meetings m JOIN items i ON i.meeting = m.id
   JOIN decisions d ON d.item = i.id JOIN amounts a ON a.decision = d.id WHERE m.preferred ORDER BY m.id`;
-const facts = `SELECT m.id, m.date, m.location, m.meeting_key, m.superseded_by, d.review, d.withheld
-  FROM meetings m JOIN documents d USING (id) ORDER BY id`;
-
-const printed = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
-const shifted = (day: string, days: number) => printed.format(Date.parse(`${day} UTC`) + days * 86_400_000);
 
 it.each(seeds)(
   'keeps the promises of an archive over time, with seed %i',
@@ -234,28 +230,6 @@ it.each(seeds)(
       ],
     };
 
-    /** Corrects a meeting, joins it with another by mistake, and undoes both. */
-    async function editAndUndo(): Promise<void> {
-      const open = stored().filter((each) => isPublic(each) && !last(each).isKept && !each.wording.committee);
-      const [one, other] = (done.length % 2 ? open : open.reverse()).map((each) => last(each).id);
-      if (!one || !other) return;
-      const state = async () => {
-        const rows = await archive.query(facts);
-        return rows.map((row) => (row.superseded_by ? [row.id, row.superseded_by] : row));
-      };
-      const before = await state();
-      await archive.correct(one, [{ op: 'set', fact: 'location', values: { value: 'The Old Forge' } }]);
-      const corrected = await state();
-      await must('versions', 'order', one, other, '--yes');
-      expect(await archive.query(`SELECT location FROM meetings WHERE id = '${other}'`)).toEqual([
-        { location: 'The Old Forge' },
-      ]);
-      await must('versions', 'take-out', one);
-      expect(await state()).toEqual(corrected);
-      await archive.correct(one, [{ op: 'undo' }]);
-      expect(await state()).toEqual(before);
-    }
-
     async function check(): Promise<void> {
       for (const meeting of delivered()) follow(meeting, served);
       expect((await update()).states).toMatch(/^\w+ (?:updated|unchanged) (?:updated|unchanged)$/);
@@ -307,7 +281,9 @@ it.each(seeds)(
         );
         untried.delete(name);
         done.push(`${name} ${meeting.month} in ${meeting.name}`);
-        if (done.length % 7 === 1) await editAndUndo();
+        const open = stored().filter((each) => isPublic(each) && !last(each).isKept && !each.wording.committee);
+        const [one, other] = (done.length % 2 ? open : open.reverse()).map((each) => last(each).id);
+        if (done.length % 7 === 1 && one && other) await editAndUndo(archive, must, one, other);
         await take(meeting);
         await check();
       }
