@@ -79,7 +79,9 @@ export class WebDelivery {
     const [leftOut, withdrawn, otherLists]: [WebEntry[], string[], string[]] = [[], [], []];
     const isHeld = (address: string): boolean => this.#earlier.has(keyOf(address));
     const listedAt = (address: string): Download['listed'] => this.#earlier.get(keyOf(address))?.listed;
-    const context = { ...this.#options, client: this.#client, isFile, isHeld, listedAt };
+    const holdsMade = (prefix: string): boolean =>
+      this.#earlier.values().some(({ validators, files }) => validators.words && files[0]?.path.startsWith(prefix));
+    const context = { ...this.#options, client: this.#client, isFile, isHeld, holdsMade, listedAt };
     let refused = 0;
     const converter = await acquireConverter();
     try {

@@ -96,6 +96,8 @@ export interface WebContext extends SourceFilters {
   isFile(address: string): boolean;
   /** The same, also for a document that was made from replies or pages. Default: `isFile`. */
   isHeld?(address: string): boolean;
+  /** True if an earlier import made a document, whose address begins like this, from replies or pages. */
+  holdsMade?(prefix: string): boolean;
   /** What an earlier import has noted of the entry at this address. */
   listedAt?(address: string): Pick<WebEntry, 'heading' | 'stamp'> | undefined;
   readonly onPage?: ((pages: number, documents: number) => void) | undefined;

@@ -165,9 +165,12 @@ export const firstAgenda: AgendaSystem = {
     const { root, bodyId, meetingId } = location;
     const url = new URL('api/agenda/udvalgsliste', root);
     const reply = await session.json(url, z.looseObject({ Udvalg: z.looseObject({}) })).catch((error: unknown) => {
-      // An outage must not change the route, which would replace every document.
+      // A passing fault must not change the route, which would replace every document.
       if (!(error instanceof DownloadError) || error.code === 'unavailable') throw error;
-      return error;
+      const isLasting = error.code === 'forbidden_by_robots' || error.code === 'not_found';
+      if (isLasting || !session.context.holdsMade?.(withoutSecrets(meetingAt(root, '')))) return error;
+      session.isRecognised = true;
+      throw error;
     });
     if (reply instanceof DownloadError) return yield* meetingsInSitemaps(location, session, reply);
     session.isRecognised = true;

@@ -207,7 +207,7 @@ export class WebClient {
         await discard(response);
         continue;
       }
-      if (attempt > 0) site.refusals = isRefused ? site.refusals + 1 : 0;
+      if (attempt > 0 || (!isError && response.status < 400)) site.refusals = isRefused ? site.refusals + 1 : 0;
       if (!isError && ![429, 502, 503, 504].includes(response.status)) {
         site.failures = 0;
         return response;
