@@ -43,6 +43,21 @@ export function itemSpan({ heading, body }: ItemSegment): Span {
   return hull([heading, body]);
 }
 
+/** True for an item whose heading is printed only in the table of contents, where its title is. */
+export function isUnheaded({ isListed, title, heading }: ItemSegment): boolean {
+  return isListed === true && heading.end - heading.start <= 1 && overlap(title, heading) === 0;
+}
+
+/** An item is closed or opened with any of these. */
+export function accessSpans(item: ItemSegment): Span[] {
+  return isUnheaded(item) ? [itemSpan(item), item.title] : [itemSpan(item)];
+}
+
+/** What stands for an item that is closed: its text, or its row of the contents if it has none. */
+export function closedSpan(item: ItemSegment): Span {
+  return isUnheaded(item) && item.sections.length === 0 ? item.title : itemSpan(item);
+}
+
 /** Index of the first of the sorted, disjoint spans that ends after the offset; their number if there is none. */
 export function indexAfter(spans: readonly Span[], offset: number): number {
   let low = 0;

@@ -2,7 +2,7 @@
 
 import type { Item } from '#schemas/record.ts';
 import { type HeadingAnnotation, originalOf, ruleOf } from '../annotations/annotation.ts';
-import { itemSpan, overlap, sharedLength } from '../annotations/spans.ts';
+import { accessSpans, sharedLength } from '../annotations/spans.ts';
 import { evidenceOf, pageAt, pageEvidenceOf } from '../layout/evidence.ts';
 import type { Layout } from '../layout/model.ts';
 import type { ItemSegment, SectionSegment, Segmented } from '../outline/model.ts';
@@ -60,14 +60,16 @@ export function itemHeads(segmented: Segmented, closed: readonly Span[] = []): I
   const items = heads.getOrInsertComputed(segmented, () =>
     segmented.items.map((item, i) => headOf(segmented, item, i)),
   );
-  const isClosed = segmented.items.map((item) => closed.some((span) => overlap(span, itemSpan(item)) > 0));
+  const isClosed = segmented.items.map((item) => sharedLength(closed, accessSpans(item)) > 0);
   return items.map((item, i) => (isClosed[i] ? { ...item, public: false } : item));
 }
 
 function headOf(segmented: Segmented, item: ItemSegment, index: number): ItemHead {
   const { layout } = segmented;
   // An item without any text is printed only in the table of contents.
-  const { start, end } = item.heading.start < item.heading.end ? { ...item.heading, end: item.body.end } : item.title;
+  const { heading, body, sections } = item;
+  const isPrinted = heading.start < heading.end || (sections.length > 0 && heading.start < body.end);
+  const { start, end } = isPrinted ? { ...heading, end: body.end } : item.title;
   return {
     id: item.id,
     number: item.number,

@@ -1,9 +1,10 @@
 // Lists the facts of a draft as a correction sees them, and makes the annotation for newly selected text.
 
 import type { FactAnnotation } from '#extractors/annotations/annotation.ts';
-import { firstOffset, hull, underOf } from '#extractors/annotations/spans.ts';
+import { firstOffset, hull, isUnheaded, underOf } from '#extractors/annotations/spans.ts';
 import type { Draft } from '#extractors/assemble/draft.ts';
 import { valuesOf } from '#extractors/assemble/typed-values.ts';
+import type { ItemSegment } from '#extractors/outline/model.ts';
 import type { Span } from '#extractors/text/span.ts';
 import type { FactValues } from '#schemas/edits/correction.ts';
 import { headingAt } from './headings.ts';
@@ -33,7 +34,7 @@ export function targetsIn(draft: Draft, role: ListRole): Target[] {
   const lists: Record<ListRole, () => Target[]> = {
     heading: () =>
       listed(
-        items.map((item, i) => ({ ...item, evidence: item.evidence.filter(isIn(segmented.items[i]?.heading)) })),
+        items.map((item, i) => ({ ...item, evidence: item.evidence.filter(isHeadingOf(segmented.items[i])) })),
         valuesOf.heading,
       ),
     attendee: () => listed(draft.attendance, valuesOf.attendee),
@@ -47,7 +48,8 @@ export function targetsIn(draft: Draft, role: ListRole): Target[] {
   return lists[role]();
 }
 
-function isIn(span: Span | undefined): (entry: Span) => boolean {
+function isHeadingOf(item: ItemSegment | undefined): (entry: Span) => boolean {
+  const span = item && isUnheaded(item) ? item.title : item?.heading;
   return ({ start, end }) => span !== undefined && start >= span.start && end <= span.end;
 }
 

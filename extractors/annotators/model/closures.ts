@@ -1,6 +1,6 @@
 // Closes the items that a model says are closed. They are added to what lower sources closed, which only a reviewer opens.
 
-import { hull, itemSpan, lastHeadingAt } from '#extractors/annotations/spans.ts';
+import { closedSpan, hull, isUnheaded, itemSpan, lastHeadingAt, overlap } from '#extractors/annotations/spans.ts';
 import { assemble } from '#extractors/assemble/assemble.ts';
 import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
 import type { PlacedClosure } from '#extractors/assemble/facts.ts';
@@ -32,7 +32,8 @@ function closuresIn({ runs, answer }: AnsweredPart, { segmented, items }: Draft)
   const blocks = placeBlocks(layout, runs);
   const { resolve } = pointersInto(layout, blocks, { anchored: 0, dropped: 0 });
   const body = hull(blocks.flatMap((block) => (block && block.start < layout.bodyEnd ? block : [])));
-  const starts = answer.items.map(({ title }) => (title === null ? body : resolve(title))?.start);
+  const titles = answer.items.map(({ title }) => (title === null ? body : resolve(title)));
+  const starts = titles.map((title) => title?.start);
   const pageOf = (i: number): number | undefined =>
     runs.flat()[Number(answer.items[i]?.title?.match(/\d{1,5}/u)) - 1]?.page;
   const itemsOf = (i: number): Span[] => {
@@ -42,6 +43,9 @@ function closuresIn({ runs, answer }: AnsweredPart, { segmented, items }: Draft)
       const ids = items.filter(({ pageStart, pageEnd }) => pageStart <= last && pageEnd >= first).map(({ id }) => id);
       return segmented.items.filter(({ id }) => ids.includes(id)).map(itemSpan);
     }
+    const pointed = titles[i] ?? body;
+    const listed = segmented.items.filter((item) => isUnheaded(item) && overlap(item.title, pointed) > 0);
+    if (pointed !== body && listed.length > 0) return listed.map(closedSpan);
     const end = starts.find((next = 0) => next > start) ?? body.end;
     const own = segmented.items.slice(Math.max(0, lastHeadingAt(segmented, start)));
     return own.filter(({ heading }, k) => k === 0 || heading.end <= end).map(itemSpan);

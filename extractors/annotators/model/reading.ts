@@ -1,7 +1,7 @@
 // Turns a stored answer into annotations. Text that the model did not see keeps its facts.
 
 import { type Annotation, type FactAnnotation, meetingFields } from '#extractors/annotations/annotation.ts';
-import { disjoint, hull } from '#extractors/annotations/spans.ts';
+import { disjoint, hull, isUnheaded } from '#extractors/annotations/spans.ts';
 import { assemble } from '#extractors/assemble/assemble.ts';
 import type { Draft } from '#extractors/assemble/draft.ts';
 import { type Span, spanKey } from '#extractors/text/span.ts';
@@ -45,8 +45,13 @@ export function readAnswer(base: Draft, stored: readonly AnsweredPart[]): Readin
   const replacing = (rejects: FactAnnotation['role']): Annotation[] =>
     ranges.map((span) => ({ ...fromModel(span), role: 'not-fact', rejects }));
 
+  // A model cannot point at a heading that is not printed, so the listed outline stays, and facts go where they are printed.
+  const keepsOutline = base.segmented.items.some(isUnheaded);
   const items = parts.flatMap(({ answer, pointers }) =>
-    answer.items.map((item) => ({ item, pointers, heading: headingOf(item, base.segmented, pointers) })),
+    answer.items.map((item) => {
+      const heading = headingOf(item, base.segmented, pointers);
+      return { item, pointers, heading: keepsOutline ? null : heading };
+    }),
   );
   const headings = disjoint(items.flatMap(({ heading }) => heading ?? []));
   // All minutes have items and a date, so an answer without them has skipped them, and they stay as they were.

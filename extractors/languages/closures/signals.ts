@@ -12,6 +12,7 @@ import { isInCapitalisedText } from './capitals.ts';
 import { blanked, harmlessIn } from './harmless.ts';
 import { omissionNoteIn } from './omission-notes.ts';
 import { accessPhrases, closedLabels, type PhraseKind, triggerPhrases } from './phrases.ts';
+import { namesTime } from './times.ts';
 
 export interface Signal {
   readonly kind:
@@ -40,6 +41,7 @@ type Match = PhraseMatch<PhraseKind>;
 interface Sentence {
   readonly printed: string;
   readonly folded: string;
+  readonly language: string;
   readonly matches: readonly Match[];
 }
 
@@ -60,15 +62,16 @@ export function signalOf(text: string, language: string, position: Position): Si
 function apparentSignal(printed: string, language: string, position: Position): Signal | null {
   const folded = fold(printed);
   const found = findPhrases(triggerPhrases(language), folded);
-  const listed = found.length > 0 ? listedSignal(printed, folded, found, position) : null;
+  const listed = found.length > 0 ? listedSignal({ printed, folded, language, matches: found }, position) : null;
   const at = listed ? null : omissionNoteIn(folded, position === 'title');
   return at === null ? listed : { kind: 'mention', bare: false, at };
 }
 
-function listedSignal(printed: string, folded: string, found: readonly Match[], position: Position): Signal | null {
+function listedSignal(apparent: Sentence, position: Position): Signal | null {
+  const { folded, matches: found } = apparent;
   const exceptions = (['exceptions', 'denials'] as const).flatMap((kind) => findPhrases(accessPhrases(kind), folded));
   const matches = found.filter((match) => !exceptions.some((exception) => containsEnd(exception, match)));
-  const sentence = { printed, folded, matches };
+  const sentence = { ...apparent, matches };
   if (isAnsweredOpen(sentence)) return null;
   return statementIn(sentence) ?? markerIn(sentence, position) ?? openHeadingIn(sentence);
 }
@@ -121,7 +124,7 @@ function markerIn(sentence: Sentence, position: Position): Signal | null {
   const unlessSpoken = (kind: Signal['kind'], match: Span): Signal =>
     signal(position !== 'title' && isInProse(sentence, match) ? 'mention' : kind, match);
   const part = partHeadingIn(sentence);
-  if (part) return sentence.folded[part.end] === ')' ? unlessSpoken('closed-part', part) : signal('closed-part', part);
+  if (part) return isTimetable(sentence, part) ? unlessSpoken('closed-part', part) : signal('closed-part', part);
   const item = setOff('itemMarkers');
   if (item) return unlessSpoken('item-marker', item);
   const marker =
@@ -138,7 +141,17 @@ function markerIn(sentence: Sentence, position: Position): Signal | null {
   return mention ? signal('mention', mention) : null;
 }
 
-/** The sentence runs on at both sides: "The board meets at 4.30 (closed session) and at 5.30." */
+/** The closed part is one of two: "The board meets at 4.30 (closed session) and at 5.30." */
+function isTimetable(sentence: Sentence, { start, end }: Span): boolean {
+  const { folded, language } = sentence;
+  if (folded[end] !== ')') return false;
+  return (
+    matchesOf(sentence, 'openParts', 'openMarkers').some((open) => folded[open.start - 1] === '(') ||
+    (namesTime(folded.slice(0, start), language) && namesTime(folded.slice(end), language))
+  );
+}
+
+/** The sentence runs on at both sides of the phrase. */
 function isInProse({ printed }: Sentence, { start, end }: Span): boolean {
   const wordsBefore = printed.slice(0, start).match(/ \p{Ll}{2}/gu)?.length ?? 0;
   return wordsBefore >= proseWords && /^[^\p{L}\d\t:]{1,3}\p{Ll}{2,30} \S/u.test(printed.slice(end));

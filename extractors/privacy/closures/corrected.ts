@@ -1,6 +1,6 @@
 // Determines what is closed after corrections. Text that was withheld before them stays so until a correction opens it.
 
-import { itemSpan, overlap } from '#extractors/annotations/spans.ts';
+import { accessSpans, overlap } from '#extractors/annotations/spans.ts';
 import type { AccessChange, AppliedCorrections, EarlierAccess, MinutesFacts } from '#extractors/assemble/facts.ts';
 import type { Span } from '#extractors/text/span.ts';
 import type { Closure } from '#schemas/closure.ts';
@@ -21,7 +21,7 @@ export function withCorrectedAccess(
       op,
     ).filter((span) => /[\p{L}\p{N}]/u.test(layout.text.slice(span.start, span.end)));
   const idsIn = (spans: readonly Span[]): Set<string> =>
-    new Set(facts.segmented.items.filter((item) => touches([itemSpan(item)], spans)).map(({ id }) => id));
+    new Set(facts.segmented.items.filter((item) => touches(accessSpans(item), spans)).map(({ id }) => id));
 
   const withheldText = replay(earlier.withheld, 'heading', 'close');
   const withheld = idsIn(withheldText);

@@ -2,7 +2,7 @@
 
 import type { AttachmentAnnotation, DecisionAnnotation } from '#extractors/annotations/annotation.ts';
 import { merge } from '#extractors/annotations/merge.ts';
-import { hull, itemSpan } from '#extractors/annotations/spans.ts';
+import { closedSpan, hull } from '#extractors/annotations/spans.ts';
 import type { Annotated } from '#extractors/assemble/draft.ts';
 import type { EarlierAccess } from '#extractors/assemble/facts.ts';
 import { itemHeads } from '#extractors/assemble/items.ts';
@@ -40,7 +40,7 @@ export function accessIn(input: Annotated): EarlierAccess {
   // The rules may have missed the first heading after a closed session. If the tagger finds it, that item is public.
   const ends = notes.earlier || closures.length === 0 ? null : sessionEnds;
   const spans = new Map(
-    segmented.items.map((item) => [item.id, { ...itemSpan(item), end: ends?.get(item.id) ?? itemSpan(item).end }]),
+    segmented.items.map((item) => [item.id, { ...closedSpan(item), end: ends?.get(item.id) ?? closedSpan(item).end }]),
   );
   const spansOf = (ids: Iterable<string>): Span[] => [...ids].flatMap((id) => spans.get(id) ?? []);
   return {

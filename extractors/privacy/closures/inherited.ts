@@ -1,6 +1,6 @@
 // Carries closures over to another outline of the same text, so that changing the headings never opens anything.
 
-import { itemSpan, overlapIndex } from '#extractors/annotations/spans.ts';
+import { accessSpans, overlapIndex } from '#extractors/annotations/spans.ts';
 import type { MinutesFacts, PlacedClosure } from '#extractors/assemble/facts.ts';
 import type { Span } from '#extractors/text/span.ts';
 import type { Closure } from '#schemas/closure.ts';
@@ -19,7 +19,9 @@ export function withInheritedClosures<Record extends { items: readonly ScannedIt
   const covered = coveredBy(own);
   // An item's own closure is kept within a closed session, so that it outlasts the reopening of that session.
   const singlyCovered = coveredBy(own.filter(({ scope }) => scope === 'item'));
-  const itemsAt = overlapIndex(segmented.items.map((item) => ({ ...itemSpan(item), id: item.id })));
+  const itemsAt = overlapIndex(
+    segmented.items.flatMap((item) => accessSpans(item).map((span) => ({ ...span, id: item.id }))),
+  );
   const idsIn = (spans: readonly Span[]): Set<string> => new Set(spans.flatMap(itemsAt).map(({ id }) => id));
   const inherited = earlier.closures
     .map(({ scope, closed, suspected, evidence }) => ({

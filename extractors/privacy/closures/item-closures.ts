@@ -169,10 +169,21 @@ function hasNoSubject({ source, entry }: Scan): boolean {
   return wordsOf(entry.item.title).every((word) => names.has(word));
 }
 
+/** Among entries with numbers, one without a number divides them. A number that only the page prints does not count. */
+function hasNumberedRows({ record, listed, text }: Source, except: string): boolean {
+  const others = record.items.filter(({ id, parent }) => id !== except && parent === null && listed?.has(id));
+  const numbered = others.filter(({ id, number }) => {
+    const [row, digits] = [listed?.get(id), number?.match(/\d+/u)?.[0]];
+    if (!row || !digits) return Boolean(number);
+    return text.slice(text.lastIndexOf('\n', row.start) + 1, row.end).match(/\d+/u)?.[0] === digits;
+  });
+  return numbered.length > 0 && 2 * numbered.length >= others.length;
+}
+
 function applyTitle({ source, entry: { item, heading }, findings, content, isMotion }: Scan, title: Signal): void {
   const hasSubItems = source.record.items.some(({ parent }) => parent === item.id);
   const isNumbered = /\d/u.test(item.number ?? '');
-  const isEntry = isNumbered || source.listed?.has(item.id);
+  const isEntry = isNumbered || (source.listed?.has(item.id) && !hasNumberedRows(source, item.id));
   // The outline may have taken the heading of a part for an item.
   const isPartHeading =
     title.kind === 'closed-part'

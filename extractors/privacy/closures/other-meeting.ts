@@ -7,6 +7,7 @@
 import { closedWordsIn, linesOf, titleWords } from '#extractors/languages/closures/harmless.ts';
 import { accessPhrases, lexiconFor } from '#extractors/languages/closures/phrases.ts';
 import type { Signal } from '#extractors/languages/closures/signals.ts';
+import { namesTime } from '#extractors/languages/closures/times.ts';
 import { perLexicon } from '#extractors/languages/lexicon.ts';
 import { meetingMatchers } from '#extractors/languages/matchers/meeting.ts';
 import { fold } from '#extractors/text/folding.ts';
@@ -72,11 +73,12 @@ export function noteAround(source: Source, line: Span, sentence: Span, signal: S
 
 /** "Venue: Town hall. Closed meeting at 4.30 pm" tells visitors when to stay away, and not which items are closed. */
 export function isTimeInVenue({ text, record }: Source, sentence: Span, listed: Signal | null): boolean {
-  const { clocks, labels } = meetingMatchers(lexiconFor(record.language));
+  const { labels } = meetingMatchers(lexiconFor(record.language));
   const folded = fold(sliceOf(text, sentence));
   if (listed?.kind === 'whole-document' || listed?.kind === 'closing') return false;
-  if (!(clockTime.test(folded) || hasPhrase(clocks, folded)) || referencedItems(folded, record).length > 0)
-    return false;
+  // A time before the marker, or beyond its brackets, is that of this meeting.
+  const [marked = ''] = folded.slice(listed?.at ?? closedWordsIn(folded, record.language)[0]?.start).split(/[)\]]/u);
+  if (!namesTime(marked, record.language) || referencedItems(folded, record).length > 0) return false;
   const [row = '', above = ''] = text.slice(0, sentence.end).split('\n').reverse();
   return (startsWithPhrase(labels, fold(row)) ?? wholeIn(labels, fold(above).replace(/:$/u, '')))?.meaning === 'place';
 }

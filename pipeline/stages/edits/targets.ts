@@ -1,6 +1,6 @@
 // Anchors the facts of a record, so that a later extraction can find them again.
 import { anchorOf } from '#extractors/annotations/anchor.ts';
-import { firstOffset } from '#extractors/annotations/spans.ts';
+import { firstOffset, hull } from '#extractors/annotations/spans.ts';
 import { passagesOf } from '#extractors/assemble/details/place.ts';
 import { evidenceOf } from '#extractors/layout/evidence.ts';
 import type { Layout } from '#extractors/layout/model.ts';
@@ -8,6 +8,7 @@ import { positionAt } from '#extractors/meetings/position.ts';
 import type { Span } from '#extractors/text/span.ts';
 import type { Anchor } from '#schemas/edits/anchor.ts';
 import type { Mask, Target } from '#schemas/edits/correction.ts';
+import { hasWords } from '#schemas/evidence.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 import type { RecordFact } from './record-facts.ts';
 
@@ -32,12 +33,25 @@ export function factTarget(
   const isInside =
     firstOffset(evidence) >= start &&
     firstOffset(evidence) < Math.min(end, item.sections.at(-1)?.evidence.at(-1)?.end ?? end);
-  return isInside ? { role, anchors } : { role, anchors, under: anchorsOf(source.layout, item.evidence)[0] };
+  if (isInside) return { role, anchors };
+  // An item without a heading is found by the first line of its text, since its row lies outside it.
+  const line = /\S[^\n]*/u.exec(source.layout.text.slice(start, Math.min(end, start + endLength)));
+  const opening = line && rowOf(item) && { start, end: start + line.index + line[0].length };
+  return { role, anchors, under: anchorsOf(source.layout, opening ? [opening] : item.evidence)[0] };
+}
+
+/** The title in the table of contents, if the item has no printed heading. */
+function rowOf({ evidence: [first, ...rest] }: { readonly evidence: readonly Span[] }): Span | null {
+  return first && !hasWords(first) ? hull(rest.filter(({ end }) => end <= first.start)) : null;
 }
 
 /** Closing and opening an item concern its whole text, whichever items that is divided into later. */
-export function accessTarget(source: LaidOutRecord, fact: RecordFact): Target {
-  return fact.role === 'heading' ? textTarget(source.layout, textOfItem(source, fact)) : factTarget(source, fact);
+export function accessTargets(source: LaidOutRecord, fact: RecordFact): Target[] {
+  if (fact.role !== 'heading') return [factTarget(source, fact)];
+  return [textOfItem(source, fact), rowOf(fact) ?? []]
+    .flat()
+    .map((span) => textTarget(source.layout, span))
+    .filter(({ anchors }) => anchors.length > 0);
 }
 
 export function textTarget(layout: Layout, { start, end }: Span): Target {

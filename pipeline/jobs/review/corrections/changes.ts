@@ -15,7 +15,7 @@ import { withheldItems, withheldOnward } from '#extractors/privacy/closures/with
 import { seenPages } from '#extractors/privacy/publication/seen-words.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { findFact, type RecordFact, recordFacts } from '#pipeline/stages/edits/record-facts.ts';
-import { accessTarget, anchorsOf, factTarget, type LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
+import { accessTargets, anchorsOf, factTarget, type LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { kindOf } from '#schemas/decision.ts';
 import { type Change, type Edit, type FactRole, type FactValues, valuesByRole } from '#schemas/edits/correction.ts';
@@ -132,7 +132,9 @@ function changesTo(source: LaidOutRecord, fact: RecordFact, edit: Extract<Edit, 
     const subItems = source.record.items
       .filter(({ parent }) => edit.op === 'close' && parent === fact.id)
       .map(({ id }) => findFact(source.record, id));
-    return [fact, ...subItems].map((each) => ({ op: edit.op, ...accessTarget(source, each) }));
+    return [fact, ...subItems]
+      .flatMap((each) => accessTargets(source, each))
+      .map((target) => ({ op: edit.op, ...target }));
   }
   const target = { ...factTarget(source, fact), before: fact.values };
   if (edit.op === 'merge' && (fact.role !== 'heading' || fact.pointer === '/items/0'))
@@ -172,10 +174,9 @@ function openingsFrom(source: LaidOutRecord, { id, role }: RecordFact): Change[]
   const closures = closuresOf(record, layout.text);
   if (role !== 'heading' || !withheldItems(record, closures).has(id))
     throw invalid(`${id} is not a withheld item. Choose the first withheld item that was dealt with in public.`);
-  return withheldOnward(record, closures, id).map((each) => ({
-    op: 'open',
-    ...accessTarget(source, findFact(record, each)),
-  }));
+  return withheldOnward(record, closures, id)
+    .flatMap((each) => accessTargets(source, findFact(record, each)))
+    .map((target) => ({ op: 'open', ...target }));
 }
 
 /** Gives ordinary changes, which hold whatever either reader says later. */
@@ -215,7 +216,7 @@ function reviewOf(source: LaidOutRecord, range: MeetingRange, clears = false): C
     op: 'review',
     ...range,
     facts: facts.map((fact) => ({ ...factTarget(source, fact), values: fact.values })),
-    closed: facts.filter(({ isClosed }) => isClosed).map((fact) => accessTarget(source, fact)),
+    closed: facts.filter(({ isClosed }) => isClosed).flatMap((fact) => accessTargets(source, fact)),
     ...(clears ? { seen: seenPages(source.record, source.layout) } : { clear: false }),
   };
 }
