@@ -110,6 +110,14 @@ describe('a table of contents', () => {
     ]);
   });
 
+  it('keeps the case numbers that open such pages', async () => {
+    const texts = [1, 2, 3].map(
+      (k) => `Sagsnr.: 31-00412${k}\n\n${item('Godkendt.', backgrounds.slice(k).join('\n'))}`,
+    );
+    const { items } = await recordOf(pages(cover, contents(['Ny mole', 3], ['Takster', 4], ['Kran', 5]), ...texts));
+    expect(items.map(({ caseNumber }) => caseNumber)).toEqual(['31-004121', '31-004122', '31-004123']);
+  });
+
   it('may have a single entry', async () => {
     expect(await read(pages(cover, contents(['Ny mole', 3]), item('Godkendt.')))).toEqual(['Ny mole (adopted)']);
   });

@@ -2,13 +2,12 @@
 //
 //   Harbour Beard, Harb0ur Board, HarbourBoard → Harbour Board
 import { mayBeMisread } from '#extractors/text/misreadings.ts';
-import { withinOneEdit } from '#extractors/text/similarity.ts';
-import { hasSwappedLetters } from '../name-forms.ts';
 import { nameWords } from '../names.ts';
 import { rules } from '../rules.ts';
 import type { Signature } from '../signature.ts';
 import { evidenceOf, sampleOf } from './evidence.ts';
 import { namesBody } from './name-similarity.ts';
+import { differBySlip } from './slips.ts';
 import type { EditsOf } from './volumes.ts';
 
 type Field = 'organization' | 'body';
@@ -80,14 +79,4 @@ function wordsFit(one: readonly string[], other: readonly string[], isSupported:
   if (one.filter(isLabel).join() !== other.filter(isLabel).join()) return false;
   if (one.length !== other.length) return mayBeMisread(one.join(''), other.join(''), false);
   return one.every((word, at) => mayBeMisread(word, other[at] ?? '', isSupported));
-}
-
-/** True if two names differ by a slip in one word. "Board" and "Boards" are both right, but "Committe" names no body. */
-function differBySlip(one: string, other: string): boolean {
-  const [words, others] = [nameWords(one), nameWords(other)];
-  const [pair, second] = words.flatMap((word, at) => (word === others[at] ? [] : [[word, others[at] ?? '']]));
-  const [short = '', long = ''] = pair?.toSorted((left, right) => left.length - right.length) ?? [];
-  if (words.length !== others.length || !pair || second || [short, long].some(isLabel)) return false;
-  if (long.startsWith(short) && namesBody(short) === namesBody(long)) return false;
-  return long.length >= rules.minFuzzyWord - 1 && (withinOneEdit(short, long) || hasSwappedLetters(short, long));
 }

@@ -1,8 +1,8 @@
 // Keeps the names that a site has shown, when the linking prefers others only because meetings have come or gone.
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { isInCapitals } from '#catalogue/links/bodies/capitals.ts';
-import { differBySlip } from '#catalogue/links/bodies/name-similarity.ts';
 import { unnamedBody } from '#catalogue/links/bodies/resolution.ts';
+import { differBySlip } from '#catalogue/links/bodies/slips.ts';
 import { slug } from '#catalogue/links/names.ts';
 import { givenByUser } from '#catalogue/tables/meetings.ts';
 import { type Archive, capitalised, type KeptNames, type Meeting } from '../documents/archive.ts';

@@ -4,7 +4,6 @@
 //   … text …
 //             2                   ← counts with the pages
 
-import { lexicons } from '#extractors/languages/languages.ts';
 import { romanValue } from '#extractors/text/roman-numerals.ts';
 import type { FurnitureKind, Line } from '../model.ts';
 import type { Row } from '../rows.ts';
@@ -12,6 +11,7 @@ import { layoutThresholds as t } from '../thresholds.ts';
 import { transcriptionThresholds } from '../transcriptions/transcription-thresholds.ts';
 import { endsSentence, isWrap } from '../transcriptions/transcriptions.ts';
 import { hasText, innerFurniture, innerPageNumbers, pageOfPages } from './inner-furniture.ts';
+import { isLabelledCaseNumber, isSectionLabel } from './opening-lines.ts';
 import { type PageRows, pageWords, unrepeatedFurniture } from './page-labels.ts';
 import { restatedTitles } from './restated-titles.ts';
 import { isMisread, isRecognised, runningKey, withoutLogo } from './running-keys.ts';
@@ -155,6 +155,8 @@ function isItemHeading({ line, row, below }: EdgeLine, kin: readonly EdgeLine[])
 
 /** `310412   Sale of the ferry`: each page opens with another matter. A stamped serial number counts with the pages. */
 function isFileNumber({ line, row, below }: EdgeLine, kin: readonly EdgeLine[]): boolean {
+  if (below && row.length === 1 && isLabelledCaseNumber(line.text))
+    return kin.length > 1 && new Set(kin.map((other) => other.line.text)).size === kin.length;
   if (!below || row[0] !== line || !/^(?:\p{Lu}{1,5}[- ]?)?(?:\d{5,7}|\d{2,4}-\d{3,5})$/u.test(line.text)) return false;
   const offsets = new Set(kin.map((other) => Number(other.line.text.replaceAll(/\D/gu, '')) - other.page));
   return offsets.size > 1 && new Set(kin.map((other) => other.line.text)).size === kin.length;
@@ -166,17 +168,6 @@ function isAmountInRow({ line, row: [first] }: EdgeLine, found: ReadonlyMap<Line
   return /^-?\d{1,3}(?:[.,]\d{3}){1,4}(?:[.,]\d\d)?$/u.test(line.text);
 }
 
-/** Of all languages, since layout runs before the language is known. */
-const sectionLabels = new Set(
-  lexicons.flatMap(({ language }) =>
-    language.sections.labels.flatMap(([role, all]) =>
-      ['background', 'recommendation', 'decision'].includes(role)
-        ? all.map((phrase) => phrase.replace(/^\[.{1,9}\] /u, ''))
-        : [],
-    ),
-  ),
-);
-
 /**
  * A label happens to be the first line of some pages. It is the word for a section, or stands as often in the midst of
  * others, or there in the same type and place, or always directly above its text. A longer heading is repeated on purpose.
@@ -187,7 +178,7 @@ function isLabel({ line, row }: EdgeLine, kin: readonly EdgeLine[], inBody: read
   if (twins.length >= kin.length) return true;
   const isShort = line.words.length <= t.labelWords && /^\p{Lu}\p{L}{2}/u.test(line.text);
   if (!isShort || row.length > 1 || kin.length >= pages) return false;
-  const isKnown = sectionLabels.has(line.text.toLowerCase().replace(/:$/u, ''));
+  const isKnown = isSectionLabel(line.text);
   if (isKnown && 2 * kin.length < pages) return true;
   const isAlike = (other: Line) =>
     Math.abs(other.size - line.size) <= t.sameSizePt && Math.abs(other.box[0] - line.box[0]) < t.indentPt;
