@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import * as z from 'zod';
 import { parseStored } from '#pipeline/store/objects/json.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
+import { knowsAny } from '#pipeline/store/records/known-ids.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isReadOnly } from '#pipeline/system/system-errors.ts';
 
@@ -30,11 +31,10 @@ const idDigits = 16;
 export async function isWrittenBy(store: Store, writer: string | undefined, ids: readonly string[]): Promise<boolean> {
   if (writer !== undefined) return writer === (await storeIdOf(store));
   if (ids.length === 0) return true;
-  const starts = new Set(ids.map((id) => id.slice(0, idDigits)));
-  for (const folder of ['originals/', 'removals/ids/', 'records/'])
-    for await (const { key } of store.list(folder))
-      if (starts.has(key.slice(folder.length, folder.length + idDigits))) return true;
-  return false;
+  return knowsAny(
+    store,
+    ids.map((id) => id.slice(0, idDigits)),
+  );
 }
 
 export const ofAnotherStore = (folder: string, holds: string): MinutebookError =>

@@ -60,10 +60,10 @@ export function scanHeader(source: Source, findings: Findings): void {
     findings.active = beforeAgenda?.scope === 'document' ? beforeAgenda : null;
     findings.inOpenPart = false;
   }
-  // Contents that mark some entries as closed call the others open, however they are numbered.
+  // Contents that mark some entries as closed call the others open. One without a number would else continue the closed one.
   const marked = new Set(findings.all.flatMap(({ scope, items }) => (scope === 'item' ? items : [])));
   if (rows.some(({ item }) => marked.has(item.id)))
-    for (const { item } of rows) if (item.parent === null) findings.open.add(item.id);
+    for (const { item } of rows) if (item.parent === null && item.number === null) findings.open.add(item.id);
 }
 
 /**

@@ -17,6 +17,7 @@ import { type Announcement, announcementIn } from './announcements.ts';
 import type { Findings } from './findings.ts';
 import { referencedItems } from './item-references.ts';
 import { isInClosedList, itemSignal, withoutReopening } from './item-signals.ts';
+import { hasNumberedRows } from './listed-rows.ts';
 import { marginNotesIn } from './margin-notes.ts';
 import { mayNameTextAbove } from './private-minutes.ts';
 import {
@@ -167,17 +168,6 @@ function hasNoSubject({ source, entry }: Scan): boolean {
   const wordsOf = (text: string): string[] => fold(text).match(/\p{L}{2,}/gu) ?? [];
   const names = new Set(source.record.attendance.flatMap(({ name }) => wordsOf(name)));
   return wordsOf(entry.item.title).every((word) => names.has(word));
-}
-
-/** Among entries with numbers, one without a number divides them. A number that only the page prints does not count. */
-function hasNumberedRows({ record, listed, text }: Source, except: string): boolean {
-  const others = record.items.filter(({ id, parent }) => id !== except && parent === null && listed?.has(id));
-  const numbered = others.filter(({ id, number }) => {
-    const [row, digits] = [listed?.get(id), number?.match(/\d+/u)?.[0]];
-    if (!row || !digits) return Boolean(number);
-    return text.slice(text.lastIndexOf('\n', row.start) + 1, row.end).match(/\d+/u)?.[0] === digits;
-  });
-  return numbered.length > 0 && 2 * numbered.length >= others.length;
 }
 
 function applyTitle({ source, entry: { item, heading }, findings, content, isMotion }: Scan, title: Signal): void {

@@ -35,7 +35,7 @@ export function factTarget(
     firstOffset(evidence) < Math.min(end, item.sections.at(-1)?.evidence.at(-1)?.end ?? end);
   if (isInside) return { role, anchors };
   // An item without a heading is found by the first line of its text, since its row lies outside it.
-  const line = /\S[^\n]*/u.exec(source.layout.text.slice(start, Math.min(end, start + endLength)));
+  const line = /\S[^\n]{0,400}/u.exec(source.layout.text.slice(start, Math.min(end, start + endLength)));
   const opening = line && rowOf(item) && { start, end: start + line.index + line[0].length };
   return { role, anchors, under: anchorsOf(source.layout, opening ? [opening] : item.evidence)[0] };
 }

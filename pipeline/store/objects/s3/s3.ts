@@ -57,7 +57,7 @@ export async function openS3Store(address: string, given: S3Service, options: { 
   };
   return {
     place: `s3://${bucket}/${prefix}`.replace(/\/$/, ''),
-    instance: (await objects.stamp(probeKey)) ?? service.endpoint.host,
+    instance: (await objects.stamp(probeKey).catch(() => null)) ?? service.endpoint.host,
     async identity() {
       if ((await objects.stamp(probeKey)) === null) await probeOnce().catch(ignoreReadOnly);
       return objects.stamp(probeKey);
