@@ -63,7 +63,11 @@ describe.each(['its folder', 'a new folder, as in the app', 'the folder of an ea
       const store = await storeWith(...records);
       const first = await build(store);
       const [before, title] = [headings(first), titleOf(first)];
-      if (place.includes('earlier')) fs.rmSync(path.join(store.place, 'addresses'), { recursive: true });
+      if (place.includes('earlier')) {
+        fs.rmSync(path.join(store.place, 'addresses'), { recursive: true });
+        const manifest = path.join(first, '.minutebook', 'manifest.ndjson');
+        fs.writeFileSync(manifest, fs.readFileSync(manifest, 'utf8').replace(/"store":"[^"]+",/, ''));
+      }
       withdraw(store, gone as MinutesRecord);
       for (const _run of [1, 2]) {
         const out = await build(store, place.includes('new') ? emptyFolder() : first);
