@@ -18,8 +18,12 @@ import { end, makePdf, minutebook, start } from './command.ts';
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'minutebook-routes-'));
 const at = (name: string) => path.join(folder, name);
-/** One year apart, the same words would be one meeting with a corrected year. */
-const files = ['2031.pdf', '2033.pdf'];
+/** With the same business, they would be one meeting with a corrected year. */
+const ownBusiness: Record<string, string> = {
+  '2031.pdf': 'The clerk reported that 14 lamps along the towpath had been replaced for 920 pounds since the spring.',
+  '2033.pdf': 'The warden asked for 35 saplings and 6 benches to be placed behind the cricket pavilion before winter.',
+};
+const files = Object.keys(ownBusiness);
 const secrets = [
   'A letter from Zelda Quillfeather was read.',
   '4. Lawsuit (confidential)',
@@ -126,7 +130,10 @@ const sentBy = ({ model, written }: Site) => [...model.received.map(({ text }) =
 beforeAll(async () => {
   fs.mkdirSync(at('pdfs'));
   for (const name of files) {
-    const lines = minutes(Number.parseInt(name, 10), ...secrets).flatMap((line) => [line.replace('!', ''), ' ']);
+    const lines = minutes(Number.parseInt(name, 10), ownBusiness[name] ?? '', ...secrets).flatMap((line) => [
+      line.replace('!', ''),
+      ' ',
+    ]);
     fs.writeFileSync(at(`pdfs/${name}`), await makePdf([{ lines }]));
   }
   const run = async (line: string) => expect((await minutebook(line.split(' '), folder)).code).toBe(0);

@@ -19,10 +19,10 @@ it('keeps versions, a removal, a take-down, restrictions, filters and the histor
   const root = newFolder();
   const at = (...names: string[]) => path.join(root, ...names);
   fs.renameSync(copyFrozen('0.19.0'), at('minutes-store'));
-  const { json, run, upgrade } = cliFor(at('minutes-store'), s3.environment);
-  const shown = async () => {
+  const { exiting, json, run, upgrade } = cliFor(at('minutes-store'), s3.environment);
+  const shown = async (code = 0) => {
     const out = newFolder();
-    await json('export', '--to', 'ndjson', '--public', '--out', out);
+    await exiting(code, 'export', '--to', 'ndjson', '--public', '--out', out);
     const records = fs.readFileSync(path.join(out, 'records.ndjson'), 'utf8');
     return [...open, ...hidden].filter((word) => records.includes(word));
   };
@@ -64,5 +64,6 @@ it('keeps versions, a removal, a take-down, restrictions, filters and the histor
   expect(await json('query', "SELECT publication_answer AS answer FROM documents WHERE name = 'again.txt'")).toEqual([
     { answer: 'already-public' },
   ]);
-  expect(await shown()).toEqual(open);
+  // The export says that it lacks that file, which is held.
+  expect(await shown(8)).toEqual(open);
 }, 240_000);
