@@ -31,7 +31,7 @@ const minLength = 6;
 /** A candidate may run on into the next cell or line. A number itself breaks only after a dash or a date of birth. */
 const nextCell = /(?<!\p{Pd}|(?<!\d)\d{6})[\t\n]/u;
 /** What follows a label in the heading of a list or column. */
-const endsHeading = /^(?:[^\n]{0,60}[:\t]|[^\n.]{0,12}(?:\p{L}{2}\.)?\n)/u;
+const endsHeading = /^(?:[^\n]{0,60}[:\t]|[^\n.]{0,12}(?:(?<!\p{L})\p{L}{2}\.)?\n)/u;
 
 export function labelledNumbersIn(text: string): Span[] {
   if (text.search(candidate) < 0) return [];
