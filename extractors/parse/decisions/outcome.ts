@@ -21,8 +21,11 @@ export interface FoundOutcome {
   readonly span: Span;
 }
 
+/** A text, which need not be a whole document. */
+type Wording = Pick<Segmented, 'folded' | 'lexicon'> & { readonly layout: { readonly text: string } };
+
 /** The outcome of the first sentence that states one, or null. */
-export function outcomeIn(segmented: Segmented, spans: readonly Span[]): FoundOutcome | null {
+export function outcomeIn(segmented: Wording, spans: readonly Span[]): FoundOutcome | null {
   const { layout, folded, lexicon } = segmented;
   const printed = spans.flatMap((span) => sentencesIn(layout.text, span, lexicon));
   const addressed = printed[0] && recommendationIn(folded, printed[0], lexicon);
@@ -83,7 +86,7 @@ const outranked: ReadonlyMap<Outcome | undefined, ReadonlySet<Outcome>> = new Ma
 
 const defeats: ReadonlySet<Outcome> = new Set(['rejected', 'withdrawn']);
 
-function outcomeOfSentence(sentence: Span, { layout, folded, lexicon }: Segmented): FoundOutcome | null {
+function outcomeOfSentence(sentence: Span, { layout, folded, lexicon }: Wording): FoundOutcome | null {
   const matchers = decisionMatchers(lexicon);
   const inside = folded.slice(sentence.start, sentence.end);
   const keys = wordKeys(inside);
