@@ -1,5 +1,5 @@
 // Wraps every constraint, row of the outcome table and step for sums, so that a benchmark can see which ones act and can run without one.
-import { outcomeRows } from '#extractors/annotations/outcome-table.ts';
+import { answerRows, askRows } from '#extractors/annotations/outcome-table.ts';
 import { sumSteps } from '#extractors/assemble/details/amounts/steps.ts';
 import { attachmentConstraints } from '#extractors/resolve/attachments/attachments.ts';
 import { attendeeConstraints } from '#extractors/resolve/attendees/attendees.ts';
@@ -46,16 +46,16 @@ export function installSwitches(pattern: RegExp): Switches {
         return after;
       };
     }
-  const rows = outcomeRows as Record<string, (typeof outcomeRows)[string]>;
-  for (const [key, row] of Object.entries(rows)) {
-    const name = `outcome.${key}`;
-    if (!pattern.test(name)) continue;
-    names.push(name);
-    rows[key] = (matter) => {
-      const outcome = off.has(name) ? undefined : row(matter);
-      if (outcome) acted.add(name);
-      return outcome;
-    };
-  }
+  for (const rows of [answerRows, askRows] as Record<string, (typeof askRows)[string]>[])
+    for (const [key, row] of Object.entries(rows)) {
+      const name = `outcome.${key}`;
+      if (!pattern.test(name)) continue;
+      names.push(name);
+      rows[key] = (proposal, answer) => {
+        const outcome = off.has(name) ? undefined : row(proposal, answer);
+        if (outcome) acted.add(name);
+        return outcome;
+      };
+    }
   return { names, measured: new Set(names), acted, off };
 }

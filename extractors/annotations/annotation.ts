@@ -7,7 +7,7 @@ import type { Topic } from '#schemas/topic.ts';
 import type { NameSpan } from '../languages/names/names.ts';
 import type { BallotOption } from '../languages/word-lists/vote-words.ts';
 import type { Span } from '../text/span.ts';
-import type { LinkedMatter } from './matter.ts';
+import type { Proposal } from './proposal.ts';
 
 /** In order of precedence. */
 export const annotationSources = ['correction', 'metadata', 'model', 'profile', 'tagger', 'rules'] as const;
@@ -88,16 +88,16 @@ export interface HeadingAnnotation extends FactClaim {
 
 export interface DecisionAnnotation extends ItemClaim {
   readonly role: 'decision';
-  /** A language model or a reviewer states it. For any other source, only `decided` sets it, from `matter`. */
+  /** A language model or a reviewer states it. For any other source, only `decided` sets it, from `proposal`. */
   readonly outcome?: Outcome | undefined;
   /** A language model states it, or the order of the motions shows a step. By default, it is read from the finished item. */
   readonly kind?: DecisionKind | undefined;
   /** Only a language model states it. The record has it if the decision is business. */
   readonly topic?: Topic | undefined;
-  readonly matter?: LinkedMatter | undefined;
+  readonly proposal?: Proposal | undefined;
   /** The row of the outcome table that applied, which `--explain` shows. */
   readonly reason?: string | undefined;
-  /** Its matter has the votes and result words that stand, and not just those that its reader saw. */
+  /** Its proposal has the votes and result words that stand, and not just those that its reader saw. */
   readonly isLinked?: boolean | undefined;
   /** For an entry of a consent list: the motion on that list, from which it has its outcome. */
   readonly motion?: Span;

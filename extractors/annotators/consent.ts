@@ -24,16 +24,16 @@ import { consentMotionsIn } from './consent-motions.ts';
 /** Words of a paragraph that describes an entry. */
 const minDescriptionWords = 6;
 
-/** The decision of an entry has the entry's own words, and follows the motion. `proposed` is what those words mean. */
+/** The decision of an entry has the entry's own words, and follows the motion. `reading` is what those words mean. */
 export function entryDecision(
   { start, end }: Span,
   motion: DecisionAnnotation,
-  proposed: Outcome = motion.outcome ?? 'unknown',
+  reading: Outcome = motion.outcome ?? 'unknown',
 ): DecisionAnnotation {
   const { source, confidence, amounts, outcome: onList } = motion;
   return decided<DecisionAnnotation>(
     { start, end, source, confidence, role: 'decision', motion: hull([motion]), ...(amounts && { amounts }) },
-    { proposed, onList },
+    { reading, onList },
   );
 }
 
@@ -94,8 +94,8 @@ function decisionOf(
   if (awaitsLaterMeeting(sliceOf(segmented.folded, words), context.meetingDate, lexicon)) return [];
   const verb = startsWithPhrase(decisionMatchers(lexicon).outcomes, sliceOf(segmented.folded, operative[0] ?? title));
   const isNoted = verb?.meaning === 'noted' && outcomeIn(segmented, [operative[0] ?? title])?.outcome === 'noted';
-  const proposed = isNoted ? 'noted' : hasGrounds('elected', [words], segmented) ? 'elected' : 'adopted';
-  return [{ ...entryDecision(words, motion, proposed), operative, rule: consentEntryRule, isLinked: true }];
+  const reading = isNoted ? 'noted' : hasGrounds('elected', [words], segmented) ? 'elected' : 'adopted';
+  return [{ ...entryDecision(words, motion, reading), operative, rule: consentEntryRule, isLinked: true }];
 }
 
 /** "The nominations will be presented for approval at the April 25 meeting." only gives notice. */

@@ -6,8 +6,8 @@
 import type { Amount } from '#schemas/decision.ts';
 import type { Decision, Item, Outcome } from '#schemas/record.ts';
 import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
-import { type Effect, type LinkedMatter, passing } from '../annotations/matter.ts';
 import { decided } from '../annotations/outcome-table.ts';
+import { type Proposal, passing } from '../annotations/proposal.ts';
 import { hull, spansIn } from '../annotations/spans.ts';
 import { assemble } from '../assemble/assemble.ts';
 import { passagesOf, sentencesOf } from '../assemble/details/place.ts';
@@ -32,8 +32,8 @@ import { wordCount } from '../text/characters.ts';
 import { fold } from '../text/folding.ts';
 import { hasPhrase, listMatcher, type PhraseMatcher, wholeIn } from '../text/phrases/matcher.ts';
 import { outside, overlaps, type Span, sliceOf } from '../text/span.ts';
-import { awaitsSuperior } from './superiors.ts';
-import { mayBeDropped, titleOf, withoutVerdict } from './verdicts.ts';
+import { isFinal } from './superiors.ts';
+import { type Effect, mayBeDropped, titleOf, withoutVerdict } from './verdicts.ts';
 
 /** Words of a sentence that only leads to the decision: "Article 1.", "Seconded by Ann Ek." */
 const maxLeadWords = 4;
@@ -53,6 +53,14 @@ const misleading: ReadonlySet<Outcome> = new Set(['rejected', 'postponed', 'elec
 /** What "Approved. Sent to the Council." is easily taken for. */
 const sendings: ReadonlySet<Outcome> = new Set(['referred', 'noted', 'unknown']);
 
+const findings: Readonly<Record<Effect, Partial<Proposal>>> = {
+  refusal: { asks: 'refuse', wording: 'agrees' },
+  advice: { isFinal: false, wording: 'agrees' },
+  adoption: { wording: 'agrees' },
+  none: { wording: 'lapses' },
+  unproven: { wording: 'unproven' },
+};
+
 export function withEffects(input: Annotated): Annotated {
   const draft = assemble(input);
   const { layout, folded, lexicon } = draft.segmented;
@@ -61,11 +69,12 @@ export function withEffects(input: Annotated): Annotated {
     for (const decision of item.decisions) {
       const origin = draft.origins.get(decision.id);
       // A profile's own list of words means what the profile says.
-      if (origin?.role !== 'decision' || !origin.matter || origin.constraints?.includes('listedOutcome')) continue;
+      if (origin?.role !== 'decision' || !origin.proposal || origin.constraints?.includes('listedOutcome')) continue;
       const operative = (decision.operative ?? []).flatMap(({ evidence }) => passagesOf(layout, evidence));
-      const { proposed } = origin.matter;
+      const { reading } = origin.proposal;
       const quoted = { ...origin, ...(operative[0] && { operative }) };
-      const affected = (effect: Effect): DecisionAnnotation => decided(quoted, { proposed, ...origin.matter, effect });
+      const affected = (effect: Effect): DecisionAnnotation =>
+        decided(quoted, { reading, ...origin.proposal, ...findings[effect] });
       // A title refuses nothing.
       const moved = operative.flatMap((each) => outside(each, titleOf(item, draft), layout.text));
       const read =
@@ -88,7 +97,7 @@ function wordedDefeats(decision: Decision, { votes }: Item, { origins }: Draft):
 
 function effectOf(
   { outcome, evidence, amounts = [] }: Decision,
-  { reason, otherVotes = [], motion, matter }: DecisionAnnotation,
+  { reason, otherVotes = [], motion, proposal }: DecisionAnnotation,
   operative: readonly Span[],
   item: Item,
   draft: Draft,
@@ -100,9 +109,9 @@ function effectOf(
   const isSettled = !motion && (passing.has(outcome) || (sendings.has(outcome) && !isOpen));
   const words = sliceOf(folded, hull(own));
   if (outcome === 'withdrawn') return hasPhrase(matchers(lexicon).lapsed, words) ? 'none' : undefined;
-  if (outcome === 'rejected' && !motion && awardsAnother(amounts, matter, own, draft)) return 'adoption';
+  if (outcome === 'rejected' && !motion && awardsAnother(amounts, proposal, own, draft)) return 'adoption';
   if (misleading.has(outcome) && !motion && onlySeemsToState(outcome, words, lexicon)) {
-    const { result, votes = [] } = matter ?? {};
+    const { result, votes = [] } = proposal ?? {};
     const isOwn = result?.words ? overlaps(result.words, hull(own)) : result?.fate === 'postponed';
     // Without a vote, "She welcomed the elected officials" adopts nothing either.
     const isPassed = outcome === 'elected' ? votes.includes('pass') : !votes.includes('fail');
@@ -112,7 +121,7 @@ function effectOf(
   const [verdict = ''] = passing.has(outcome) ? [words.replace(/\.$/u, '')] : words.split(/[.:,;(]| - /u);
   if (isSettled && wholeIn(matchers(lexicon).verdicts, verdict.trim()) !== null) return 'refusal';
   const hasWords = (spans: readonly Span[]): boolean => spans.some((span) => mayRefuse(sliceOf(folded, span), lexicon));
-  const quotesRival = matter?.result?.fate === 'carried' || otherVotes.some((vote) => overlaps(vote, hull(own)));
+  const quotesRival = proposal?.result?.fate === 'carried' || otherVotes.some((vote) => overlaps(vote, hull(own)));
   // "Ek and Holm decline. Lund is elected.": a nominee refuses, and the meeting does not.
   const isElection = outcome === 'elected' && !hasPhrase(resultMatchers(lexicon).negations, words);
   if (isSettled && !isElection && !quotesRival && hasWords(own) && refuses(own, draft)) return 'refusal';
@@ -121,14 +130,14 @@ function effectOf(
     return 'refusal';
   if (isFollowed && recommendsRefusal(own, operative, draft) && follows(own, operative, draft)) return 'refusal';
   const isSent = sendings.has(outcome) && !isOpen && opensWithApproval(own, draft);
-  if ((adoptions.has(outcome) || isSent) && awaitsSuperior(own, operative, item, draft)) return 'advice';
+  if ((adoptions.has(outcome) || isSent) && isFinal(own, operative, item, draft) === false) return 'advice';
   const has = (matcher: PhraseMatcher<unknown>): boolean => own.some((span) => hasCue(matcher, folded, span));
   if (isSent && has(matchers(lexicon).informing) && has(detailWords(lexicon).superiors)) return 'adoption';
   const isObjection = outcome === 'referred' && !motion && (hasWords(own) || has(matchers(lexicon).verdicts));
   if (isObjection && outcomeIn(draft.segmented, own)?.outcome !== outcome) return 'unproven';
   // "Ek moved that members do not park on the quay. Carried.": a mere "not" refuses nothing.
-  const isWon = matter?.votes?.[0] === 'pass' && matter.votes.every((vote) => vote === 'pass');
-  if (outcome !== 'unknown' || reason !== 'reader' || matter?.votes?.includes('fail')) return undefined;
+  const isWon = proposal?.votes?.[0] === 'pass' && proposal.votes.every((vote) => vote === 'pass');
+  if (outcome !== 'unknown' || reason !== 'reader' || proposal?.votes?.includes('fail')) return undefined;
   // "Resolved that the council does not object."
   const isAgreed = isWon || outcomeIn(draft.segmented, own)?.outcome === 'adopted';
   if (isAgreed && onlySeemsToState('rejected', words, lexicon)) return 'adoption';
@@ -140,7 +149,7 @@ function effectOf(
 /** "Resolved to reject the low bid and award the contract to Plum Ltd for £900." */
 function awardsAnother(
   amounts: readonly Amount[],
-  { result, votes = [] }: Partial<LinkedMatter> = {},
+  { result, votes = [] }: Partial<Proposal> = {},
   own: readonly Span[],
   { segmented: { layout, folded, lexicon } }: Draft,
 ): boolean {

@@ -32,8 +32,18 @@ const matchers = perLexicon(({ language: { effects, details } }) => ({
   informing: listMatcher(effects.informing),
 }));
 
-/** `own` is the text of the decision. False unless the body that met is one that reports to another. */
-export function awaitsSuperior(own: readonly Span[], operative: readonly Span[], item: Item, draft: Draft): boolean {
+/** Whether the body that met has the last word, or undefined if nothing shows that. `own` is the text of the decision. */
+export function isFinal(
+  own: readonly Span[],
+  operative: readonly Span[],
+  item: Item,
+  draft: Draft,
+): boolean | undefined {
+  return awaitsSuperior(own, operative, item, draft) ? false : undefined;
+}
+
+/** False unless the body that met is one that reports to another. */
+function awaitsSuperior(own: readonly Span[], operative: readonly Span[], item: Item, draft: Draft): boolean {
   const { meeting, segmented, context } = draft;
   const { folded, lexicon, layout } = segmented;
   const { subordinates, forwarding, competence, informing } = matchers(lexicon);

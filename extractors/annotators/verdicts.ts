@@ -4,7 +4,7 @@
 //   a title                     an entry of a list that is carried        an empty field        a verdict
 import type { Decision, Item, Outcome, Vote } from '#schemas/record.ts';
 import type { DecisionAnnotation } from '../annotations/annotation.ts';
-import { type Effect, passing } from '../annotations/matter.ts';
+import { passing } from '../annotations/proposal.ts';
 import { sharedLength, united } from '../annotations/spans.ts';
 import { passagesOf, sentencesOf } from '../assemble/details/place.ts';
 import { cuesIn, hasCue } from '../assemble/details/words.ts';
@@ -27,6 +27,8 @@ import { fold } from '../text/folding.ts';
 import { openingOf } from '../text/phrases/matcher.ts';
 import { outside, overlaps, placedIn, type Span, sliceOf } from '../text/span.ts';
 
+export type Effect = 'refusal' | 'advice' | 'adoption' | 'none' | 'unproven';
+
 /** Words at the end of a sentence that hold its verb: "did not pass". */
 const maxVerbWords = 3;
 
@@ -42,7 +44,7 @@ export function titleOf({ order }: Item, { segmented }: Draft): Span[] {
 /** What becomes of a rejection or withdrawal that lacks a verdict. Undefined if it has one, or is neither. */
 export function withoutVerdict(
   decision: Decision,
-  { outcome, matter, outcomeWords, operative = [], motion, source, start, end }: DecisionAnnotation,
+  { outcome, proposal, outcomeWords, operative = [], motion, source, start, end }: DecisionAnnotation,
   item: Item,
   draft: Draft,
 ): Effect | undefined {
@@ -59,11 +61,11 @@ export function withoutVerdict(
       ? Boolean(no) || (!isListed && sharedLength(evidence, title) === 0)
       : (yes ?? Infinity) < (no ?? 0);
   // A result without words is that of a lost election.
-  if (votes.some(isLost) || (matter?.result?.fate === 'lost' && !matter.result.words)) return undefined;
+  if (votes.some(isLost) || (proposal?.result?.fate === 'lost' && !proposal.result.words)) return undefined;
   const own = united([
     ...passagesOf(layout, decision.evidence),
-    ...[outcomeWords, matter?.result?.words].flatMap((words) => words ?? []),
-    ...(matter?.effect === 'refusal' ? operative : []),
+    ...[outcomeWords, proposal?.result?.words].flatMap((words) => words ?? []),
+    ...(proposal?.asks === 'refuse' ? operative : []),
   ]);
   const said = (spans: readonly Span[]): Span[] =>
     sentencesOf(draft, spans)
@@ -72,7 +74,7 @@ export function withoutVerdict(
   const [sentences, voted] = [said(own), said(votes.flatMap(({ evidence }) => passagesOf(layout, evidence)))];
   const isCarried =
     isListed ||
-    matter?.result?.fate === 'carried' ||
+    proposal?.result?.fate === 'carried' ||
     votes.some(({ result, evidence }) => result === 'pass' && sharedLength(evidence, title) === 0) ||
     sentences.some((each) => passing.has(reportedOutcome(each, segmented)));
   const free = sentences.filter((each) =>
@@ -133,13 +135,13 @@ function states(outcome: Outcome, sentence: Span, { segmented }: Draft): boolean
 /** "A motion to buy a piano when funds allow ~fell~.": no ruling is sure, but nothing says that it was carried either. */
 export function mayBeDropped(
   { outcome, evidence, votes }: Decision,
-  { matter, motion }: DecisionAnnotation,
+  { proposal, motion }: DecisionAnnotation,
   item: Item,
   draft: Draft,
 ): boolean {
   const { segmented } = draft;
   const { layout, folded, lexicon } = segmented;
-  if (!passing.has(outcome) || motion || matter?.result?.fate === 'carried') return false;
+  if (!passing.has(outcome) || motion || proposal?.result?.fate === 'carried') return false;
   const isWon = ({ result, resultVerbatim, counts }: Vote): boolean =>
     result === 'pass' && (resultVerbatim ?? counts.yes) !== null;
   if (item.votes.some((vote) => votes.includes(vote.id) && isWon(vote))) return false;

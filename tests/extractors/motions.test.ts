@@ -1,7 +1,7 @@
 // Follows tables of events through motions/, without the tagger or any reader.
 import { describe, expect, it } from 'vitest';
 import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
-import type { Fate } from '#extractors/annotations/matter.ts';
+import type { Fate } from '#extractors/annotations/proposal.ts';
 import type { Rank } from '#extractors/parse/decisions/main-motions.ts';
 import type { Event } from '#extractors/resolve/decisions/motions/events.ts';
 import { followMotions } from '#extractors/resolve/decisions/motions/follow.ts';

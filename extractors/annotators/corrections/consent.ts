@@ -25,7 +25,7 @@ function hasOwnOutcome({ confirms, isReviewed, amends }: FactAnnotation): boolea
 
 function following(entry: DecisionAnnotation, motion: Decision, isSame: boolean): DecisionAnnotation {
   if (entry.amends?.role === 'decision') return { ...entry, amends: following(entry.amends, motion, isSame) };
-  const own = isSame || !entry.matter ? entry : decided(entry, { ...entry.matter, onList: motion.outcome });
+  const own = isSame || !entry.proposal ? entry : decided(entry, { ...entry.proposal, onList: motion.outcome });
   // The spending that a reviewer has typed for the motion must not count again for its entries.
   const spends = motion.typed?.includes('amounts') && motion.amounts.some(({ kind }) => kind === 'expenditure');
   return spends ? { ...own, amounts: [] } : own;

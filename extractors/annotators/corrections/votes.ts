@@ -1,8 +1,8 @@
 // Lets an outcome follow the correction or deletion of the vote on which it rested.
 
 import { type Annotation, type DecisionAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
-import type { LinkedMatter } from '#extractors/annotations/matter.ts';
 import { decided } from '#extractors/annotations/outcome-table.ts';
+import type { Proposal } from '#extractors/annotations/proposal.ts';
 import { factSpan, sharedLength, united } from '#extractors/annotations/spans.ts';
 import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
 import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
@@ -46,17 +46,17 @@ function following(annotation: DecisionAnnotation, change: Change, draft: Draft)
   const { values, amends, motion } = annotation;
   if (values?.outcome || motion) return annotation;
   if (amends?.role === 'decision') return { ...annotation, amends: following(amends, change, draft) };
-  const next = decided({ ...annotation, outcomeWords: undefined }, matterAfter(annotation, change, draft));
+  const next = decided({ ...annotation, outcomeWords: undefined }, proposalAfter(annotation, change, draft));
   return next.outcome === annotation.outcome ? annotation : next;
 }
 
-/** The words of a corrected vote no longer count, and neither does a proposal that only a lost vote supported. */
-function matterAfter(decision: DecisionAnnotation, { before, after }: Change, { segmented }: Draft): LinkedMatter {
-  const matter = decision.matter ?? { proposed: decision.outcome ?? 'unknown' };
+/** The words of a corrected vote no longer count, and neither does a reading that only a lost vote supported. */
+function proposalAfter(decision: DecisionAnnotation, { before, after }: Change, { segmented }: Draft): Proposal {
+  const proposal = decision.proposal ?? { reading: decision.outcome ?? 'unknown' };
   const own = passagesOf(decision).flatMap((each) => outside(each, united(after.map(factSpan)), segmented.layout.text));
   const [stated, isReported] = [outcomeIn(segmented, own), own.some((each) => reportedOutcome(each, segmented))];
   const wasLost = resultsOf(before).includes('fail');
-  const { result } = matter;
+  const { result } = proposal;
   const words = result?.words ? [result.words] : [];
   const isInVote = sharedLength([...before, ...after].map(factSpan), words) > 0 && sharedLength(own, words) === 0;
   const needsVote =
@@ -65,8 +65,8 @@ function matterAfter(decision: DecisionAnnotation, { before, after }: Change, { 
     decision.constraints?.includes('voteImpliesDecision') ||
     own.some((each) => isMotion(each, segmented));
   return {
-    ...matter,
-    proposed: wasLost && matter.proposed === 'rejected' ? (stated?.outcome ?? 'unknown') : matter.proposed,
+    ...proposal,
+    reading: wasLost && proposal.reading === 'rejected' ? (stated?.outcome ?? 'unknown') : proposal.reading,
     isPlain: stated === null,
     isOpen: needsVote && !isReported,
     votes: resultsOf(after),

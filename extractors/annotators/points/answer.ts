@@ -1,8 +1,8 @@
 // Makes the decision for one verdict, or for a run of verdicts with one outcome.
 
 import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
-import { passing } from '#extractors/annotations/matter.ts';
 import { decided } from '#extractors/annotations/outcome-table.ts';
+import { passing } from '#extractors/annotations/proposal.ts';
 import { byStart, hull, spansIn } from '#extractors/annotations/spans.ts';
 import { referenceIn } from '#extractors/assemble/details/reference.ts';
 import type { Draft } from '#extractors/assemble/draft.ts';
@@ -54,7 +54,7 @@ export function stepsOf(verdicts: readonly Verdict[], answering: Answering): Dec
   const step = { kind: 'step', operative: [] } as const;
   return verdicts
     .flatMap(({ lostMotions }) => lostMotions)
-    .map((motion) => decided({ ...decisionAt([motion], motion, answering), ...step }, { proposed: 'rejected' }));
+    .map((motion) => decided({ ...decisionAt([motion], motion, answering), ...step }, { reading: 'rejected' }));
 }
 
 /** The decision ends with its last verdict, or where a reader has ended it. */
@@ -85,7 +85,7 @@ export function answerOf(
     // Word lists give no chances, so what they have read is judged like any other decision.
     ...((doubtful || learned.includes(segmented.lexicon.language.code)) && { doubtful }),
   };
-  return decided(decision, { proposed: outcome });
+  return decided(decision, { reading: outcome });
 }
 
 /** `answer` is the text whose votes are its own. */

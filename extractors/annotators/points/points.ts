@@ -1,7 +1,7 @@
 // Reads each decision that answers a recommendation point by point, after the readers have proposed it as a whole.
 
 import { type Annotation, type DecisionAnnotation, rejectOthers } from '#extractors/annotations/annotation.ts';
-import { passing } from '#extractors/annotations/matter.ts';
+import { passing } from '#extractors/annotations/proposal.ts';
 import { barredSpans } from '#extractors/annotations/regions.ts';
 import { byStart, factSpan, hull } from '#extractors/annotations/spans.ts';
 import { assemble } from '#extractors/assemble/assemble.ts';

@@ -4,14 +4,14 @@
 //   ~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~~  ~~~~~~~~~~~~~~~~~~~~  ~~~~~~~~~~~~~~~
 
 import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
-import { carried, passing } from '#extractors/annotations/matter.ts';
+import { carried, passing } from '#extractors/annotations/proposal.ts';
 import { factSpan, hull, sharedLength, united } from '#extractors/annotations/spans.ts';
 import { spansOfPoints } from '#extractors/assemble/details/points.ts';
 import { isOperative, outcomeIn } from '#extractors/parse/decisions/outcome.ts';
 import { clausesIn, type Verdict } from '#extractors/parse/verdicts/verdicts.ts';
 import { overlaps, type Span } from '#extractors/text/span.ts';
 import type { Outcome } from '#schemas/record.ts';
-import { awaitsSuperior } from '../superiors.ts';
+import { isFinal } from '../superiors.ts';
 import { type Answering, answerOf, followsRefusal, onlyAnswers, stepsOf } from './answer.ts';
 
 interface Answer {
@@ -81,7 +81,7 @@ function answersOf(verdicts: readonly Verdict[], answering: Answering): Answer[]
       ? 'rejected'
       : (clause?.meaning ?? unstated(verdict, answering));
     // A clerk who writes "recommended" of one point means "approved" of another.
-    const isAdvice = carried.has(stated) && !isDifferent && awaitsSuperior([verdict], recommendation, item, draft);
+    const isAdvice = carried.has(stated) && !isDifferent && isFinal([verdict], recommendation, item, draft) === false;
     return [{ verdict, points, proposed: isAdvice ? 'recommended' : stated }];
   });
 }

@@ -1,7 +1,7 @@
 // Checks the readers' decisions against a verdict on the whole recommendation, and changes only what contradicts it.
 
 import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
-import { carried, dropped, passing } from '#extractors/annotations/matter.ts';
+import { carried, dropped, passing } from '#extractors/annotations/proposal.ts';
 import { textKey } from '#extractors/annotations/quotes.ts';
 import { barredBy } from '#extractors/annotations/regions.ts';
 import { factSpan, hull, sharedLength } from '#extractors/annotations/spans.ts';
@@ -13,7 +13,7 @@ import { referencesIn } from '#extractors/parse/verdicts/references.ts';
 import { clausesIn, type Verdict } from '#extractors/parse/verdicts/verdicts.ts';
 import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Outcome } from '#schemas/record.ts';
-import { awaitsSuperior } from '../superiors.ts';
+import { isFinal } from '../superiors.ts';
 import { type Answering, answerOf, followsRefusal, minSure, onlyAnswers, stepsOf } from './answer.ts';
 
 const groupOf = (outcome: string | undefined): string | undefined =>
@@ -25,7 +25,7 @@ export function wholeDecisions(verdict: Verdict, answering: Answering): readonly
   if (!clause || barredBy(draft.regions ?? [], 'decision', clause)) return undefined;
   const host = found.find((each) => overlaps(each, clause));
   const answers = onlyAnswers(clause, draft);
-  const isAdvice = carried.has(clause.meaning) && awaitsSuperior([clause], recommendation, item, draft);
+  const isAdvice = carried.has(clause.meaning) && isFinal([clause], recommendation, item, draft) === false;
   const outcome: Outcome = followsRefusal(verdict, points, draft)
     ? 'rejected'
     : isAdvice
@@ -76,7 +76,7 @@ function agrees(host: DecisionAnnotation, { clause }: Verdict, outcome: Outcome,
   const { segmented } = draft;
   const { folded, lexicon } = segmented;
   const read = groupOf(host.outcome);
-  if (read === groupOf(outcome) || !clause || host.matter?.effect === 'none') return true;
+  if (read === groupOf(outcome) || !clause || host.proposal?.wording === 'lapses') return true;
   const clauses = clausesIn(host, segmented);
   const isStated = clauses.some((each) => isVerdict(each) && groupOf(each.meaning) === read);
   // "Taget til efterretning. Udvalget besluttede at …", "Punkt 4 udgår. Dagsordenen godkendt."
@@ -95,6 +95,6 @@ function agrees(host: DecisionAnnotation, { clause }: Verdict, outcome: Outcome,
     );
   if (read === 'rejected' && hasCue(detailWords(lexicon).opposing, folded, clause)) return true;
   const isListed = groupOf(outcomeIn(segmented, [clause])?.outcome) === read;
-  const isRefused = host.matter?.effect === 'refusal' && !onlyAnswers(clause, draft) && clauses.length === 1;
+  const isRefused = host.proposal?.asks === 'refuse' && !onlyAnswers(clause, draft) && clauses.length === 1;
   return carried.has(clause.meaning) && (read === 'recommended' || isListed || isRefused);
 }

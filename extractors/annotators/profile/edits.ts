@@ -83,7 +83,7 @@ export function withListedOutcomes(
     if (contradicted) return decision;
     return decided(
       { ...decision, outcomeWords: undefined, constraints: ['listedOutcome'] },
-      { proposed: phrase.meaning },
+      { reading: phrase.meaning },
     );
   });
 }

@@ -2,7 +2,7 @@
 //
 //   Points 1 and 3 approved. Point 2 postponed.        Approved, but point 2 is withdrawn.
 
-import { passing } from '#extractors/annotations/matter.ts';
+import { passing } from '#extractors/annotations/proposal.ts';
 import { factSpan, hull } from '#extractors/annotations/spans.ts';
 import type { Scope } from '#extractors/parse/context.ts';
 import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';

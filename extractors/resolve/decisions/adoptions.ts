@@ -1,6 +1,6 @@
 // Drops an adoption that the network only guesses.
 
-import { carried } from '#extractors/annotations/matter.ts';
+import { carried } from '#extractors/annotations/proposal.ts';
 import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { eraOf } from '#extractors/assemble/era.ts';
 import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';

@@ -1,7 +1,7 @@
 // What the constraints on decisions know of the document.
 
 import type { DecisionAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
-import type { Result } from '#extractors/annotations/matter.ts';
+import type { Result } from '#extractors/annotations/proposal.ts';
 import { indexAfter, spansIn } from '#extractors/annotations/spans.ts';
 import { maxLinkDistance } from '#extractors/assemble/placement.ts';
 import type { Segmented } from '#extractors/outline/model.ts';

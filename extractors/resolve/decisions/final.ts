@@ -44,7 +44,7 @@ export function withFinalOutcomes(
 }
 
 export function unlinked({ outcome = 'unknown', ...decision }: DecisionAnnotation): Decision {
-  const { proposed = outcome, result } = decision.matter ?? {};
+  const { reading: proposed = outcome, result } = decision.proposal ?? {};
   const isListed = decision.constraints?.includes('listedOutcome');
   return { ...decision, proposed, result, isListed };
 }
@@ -63,6 +63,6 @@ export function withOutcomes(
     const isKept = lower && !each.passages && hasExtent(each, lower);
     const stated = isKept ? undefined : outcomeIn(segmented, passagesOf(each))?.outcome;
     const isAlike = lower?.role === 'decision' && (isKept || spanDice(each, lower) >= sameOutcome);
-    return decided(each, { proposed: stated ?? (isAlike ? lower.outcome : undefined) ?? 'unknown' });
+    return decided(each, { reading: stated ?? (isAlike ? lower.outcome : undefined) ?? 'unknown' });
   });
 }

@@ -1,7 +1,7 @@
 // Withdraws a reader's proposal that neither the words nor the votes of a decision support.
 
 import { passagesOf } from '#extractors/annotations/annotation.ts';
-import { dropped } from '#extractors/annotations/matter.ts';
+import { dropped } from '#extractors/annotations/proposal.ts';
 import { choosesThing } from '#extractors/assemble/details/choices.ts';
 import { sentencesOf } from '#extractors/assemble/details/place.ts';
 import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';

@@ -1,8 +1,8 @@
 // Links each decision with the amendments, vote and result of its motion, and asks the table for its outcome.
 
 import { type DecisionAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
-import { type LinkedMatter, passing } from '#extractors/annotations/matter.ts';
 import { decided } from '#extractors/annotations/outcome-table.ts';
+import { type Proposal, passing } from '#extractors/annotations/proposal.ts';
 import { hull } from '#extractors/annotations/spans.ts';
 import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
 import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
@@ -38,8 +38,8 @@ function linked(decision: Decision, setting: Setting, above: Outcome | undefined
   const amendments = motions.flatMap((each) =>
     each.parent === motion && each.rank === 'amendment' ? (fateOf(each) ?? []) : [],
   );
-  const matter: LinkedMatter = { ...ownMatter(decision, setting, above), amendments };
-  const isUnexplained = matter.proposed === 'rejected' && !hasGrounds('rejected', passagesOf(decision), segmented);
+  const proposal: Proposal = { ...ownProposal(decision, setting, above), amendments };
+  const isUnexplained = proposal.reading === 'rejected' && !hasGrounds('rejected', passagesOf(decision), segmented);
   const hasLostMotion = motions.some(
     (each) =>
       each !== motion &&
@@ -47,17 +47,17 @@ function linked(decision: Decision, setting: Setting, above: Outcome | undefined
       each.settlements.length > 0 &&
       (isUnexplained || isInText(each, decision)),
   );
-  if (decision.isListed) return decided(fact, matter);
+  if (decision.isListed) return decided(fact, proposal);
   // The results were those of its amendments, and the minutes do not say what became of the motion itself.
   const isLeft =
     motion.form === 'moved' && !fateOf(motion) && motions.some((each) => each.parent === motion && fateOf(each));
   if (isLeft && !isFormal(decision) && !reportedOutcome(decision, segmented))
-    return decided(fact, { ...matter, isOpen: true });
-  if (!hasLostMotion || fateOf(motion) !== 'carried') return decided(fact, matter);
+    return decided(fact, { ...proposal, isOpen: true });
+  if (!hasLostMotion || fateOf(motion) !== 'carried') return decided(fact, proposal);
   const sentence = resultOf(motion)?.words ?? hull(motion.settlements.slice(-1));
-  const survived: LinkedMatter = { ...matter, result: { fate: 'carried', words: sentence } };
+  const survived: Proposal = { ...proposal, result: { fate: 'carried', words: sentence } };
   const isAmended = amendments.includes('carried');
-  if (matter.proposed === 'adopted-amended' ? isAmended : passing.has(matter.proposed))
+  if (proposal.reading === 'adopted-amended' ? isAmended : passing.has(proposal.reading))
     return decided(fact, { ...survived, mainVerb: undefined });
   // The reader has taken the other motion for the decision, so the words on the main motion give its meaning.
   const stated = outcomeIn(segmented, extentOf(motion));
@@ -67,7 +67,7 @@ function linked(decision: Decision, setting: Setting, above: Outcome | undefined
   const passages = [...kept, ...added].map((each) => hull([each]));
   return decided(
     { ...fact, ...hull(passages), passages, outcomeWords: stated?.span },
-    { ...survived, proposed: stated?.outcome ?? 'unknown', mainVerb: undefined },
+    { ...survived, reading: stated?.outcome ?? 'unknown', mainVerb: undefined },
   );
 }
 
@@ -107,14 +107,14 @@ function votesOf(
   return { vote: places(motion.settlements).at(-1), otherVotes: places(others) };
 }
 
-function ownMatter(decision: Decision, setting: Setting, above: Outcome | undefined): LinkedMatter {
+function ownProposal(decision: Decision, setting: Setting, above: Outcome | undefined): Proposal {
   const votes = setting.ownVotes.map(({ result }) => result ?? null);
-  if (above && isDitto(decision, setting.segmented)) return { proposed: above, votes };
+  if (above && isDitto(decision, setting.segmented)) return { reading: above, votes };
   // A won vote below the decision may be on it, even if its words suggest another motion.
   const isCarried = fateOf(setting.motion) === 'carried' || (votes.length === 0 && setting.votes.some(isWon));
   const mainVerb = decision.isListed ? undefined : (mainVerbOf(decision, setting) ?? verbOfMotion(decision, setting));
   return {
-    proposed: decision.proposed,
+    reading: decision.proposed,
     mainVerb,
     votes,
     result: statedResult(decision, mainVerb !== undefined, setting),

@@ -1,7 +1,7 @@
 // Reads what the main verb of a motion does, where other words of it could mislead. It does not look at any reader's proposal.
 
 import { passagesOf } from '#extractors/annotations/annotation.ts';
-import { carried } from '#extractors/annotations/matter.ts';
+import { carried } from '#extractors/annotations/proposal.ts';
 import { sentencesOf } from '#extractors/assemble/details/place.ts';
 import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
 import { setsAside } from '#extractors/parse/decisions/main-motions.ts';

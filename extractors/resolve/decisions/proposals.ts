@@ -1,7 +1,7 @@
 // Reads the outcome that the network proposes for a candidate, from its probabilities and the words of the text.
 
 import { passagesOf } from '#extractors/annotations/annotation.ts';
-import { carried, dropped } from '#extractors/annotations/matter.ts';
+import { carried, dropped } from '#extractors/annotations/proposal.ts';
 import { hull } from '#extractors/annotations/spans.ts';
 import { detailWords } from '#extractors/assemble/details/words.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
@@ -104,7 +104,7 @@ export function approves(passages: readonly Span[], segmented: Segmented): boole
 /** Whether nothing suggests a motion to refuse or to postpone, which may be carried as well. */
 export function isPlainMotion(decision: Decision, { segmented, motion }: Setting): boolean {
   const passages = passagesOf(decision);
-  if (decision.matter?.isPlain || approves(passages, segmented)) return true;
+  if (decision.proposal?.isPlain || approves(passages, segmented)) return true;
   if (decision.source === 'tagger' && probabilityOf(otherEffects, decision.candidate) < maxOther) return true;
   // "Lease of the boat shed⏎For: 3. Against: 1."
   const isTitle = /[\p{L}\p{N}]\n$/u.test(segmented.layout.text.slice(decision.end - 1, decision.end + 1));

@@ -1,6 +1,6 @@
 // Finds the words that report what became of a motion, or shows that there are none.
 import { type DecisionAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
-import { carried, dropped, droppedBy, passing, type Result } from '#extractors/annotations/matter.ts';
+import { carried, dropped, droppedBy, passing, type Result } from '#extractors/annotations/proposal.ts';
 import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { sentencesOf } from '#extractors/assemble/details/place.ts';
 import { maxLinkDistance } from '#extractors/assemble/placement.ts';
@@ -77,7 +77,9 @@ function despiteLostVote(decision: Decision, { segmented, ownVotes, motion }: Se
   // The rules may know that the network has misread a tally, but not that it has misread "Motion failed".
   const ruled = decision.candidate?.verdict?.annotation ?? decision;
   const isReported =
-    ruled.role === 'decision' && ruled.matter?.proposed === decision.proposed && ruled.matter.votes?.includes('pass');
+    ruled.role === 'decision' &&
+    ruled.proposal?.reading === decision.proposed &&
+    ruled.proposal.votes?.includes('pass');
   const isSure =
     last.settled?.result === 'fail' ||
     outcomeIn(segmented, [hull(spansIn(segmented.layout.blocks, last).slice(-1))])?.outcome === 'rejected';
@@ -124,7 +126,7 @@ function inaction(decision: Decision, setting: Setting): Result | undefined {
 export function isOpen(decision: Decision, hasMainVerb: boolean, setting: Setting): boolean {
   const { segmented, lead, titles } = setting;
   const { candidate, proposed } = decision;
-  if (!candidate) return decision.matter?.isOpen === true;
+  if (!candidate) return decision.proposal?.isOpen === true;
   if (proposed === 'rejected' && endsInTie(decision, setting)) return true;
   if (carried.has(proposed) && restsOnDoubtfulVote(decision, setting)) return true;
   const ruled = ruledAs(decision, setting);

@@ -1,6 +1,6 @@
 // Takes decisions from the rows of a table that has a column of verdicts, and from a list of options.
 
-import { carried } from '#extractors/annotations/matter.ts';
+import { carried } from '#extractors/annotations/proposal.ts';
 import { hull, overlap, overlapIndex, spansIn } from '#extractors/annotations/spans.ts';
 import { isWorded } from '#extractors/outline/headings/heading.ts';
 import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';

@@ -1,6 +1,6 @@
 // Constraints that drop text which reads like a decision, but was not decided at this meeting.
 
-import { carried } from '#extractors/annotations/matter.ts';
+import { carried } from '#extractors/annotations/proposal.ts';
 import { hull, overlap, spansIn } from '#extractors/annotations/spans.ts';
 import { announcedProposal } from '#extractors/assemble/details/operative/wording.ts';
 import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';

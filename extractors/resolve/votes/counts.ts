@@ -1,7 +1,7 @@
 // Constraints on the values of a vote: its counts agree with the names, the size of the body and the result.
 
 import { countedOptions } from '#extractors/annotations/annotation.ts';
-import { carried } from '#extractors/annotations/matter.ts';
+import { carried } from '#extractors/annotations/proposal.ts';
 import { textKey } from '#extractors/annotations/quotes.ts';
 import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { isParty } from '#extractors/assemble/details/parties.ts';

@@ -1,5 +1,5 @@
 // Constraints for text that mentions the sides of a vote without counting them.
-import { carried } from '#extractors/annotations/matter.ts';
+import { carried } from '#extractors/annotations/proposal.ts';
 import { disjoint, hull, sharedLength, united, withinLine } from '#extractors/annotations/spans.ts';
 import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
 import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';

@@ -2,8 +2,8 @@
 
 import type { DecisionAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
 import { passagesOf } from '#extractors/annotations/annotation.ts';
-import type { LinkedMatter } from '#extractors/annotations/matter.ts';
 import { decided } from '#extractors/annotations/outcome-table.ts';
+import type { Proposal } from '#extractors/annotations/proposal.ts';
 import { firstOffset, underOf, united } from '#extractors/annotations/spans.ts';
 import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
 import type { FactContext, Scope } from '#extractors/parse/context.ts';
@@ -53,9 +53,7 @@ export function decisionsOf(item: ItemSegment, scope: Scope): Decided {
     const vote = votedOn(candidate, outcome, item, scope);
     if (vote) found.votes.push(vote);
     const informs = candidate.labelled && outcome === null && vote === null && isInformation(item, segmented);
-    const matter: LinkedMatter = informs
-      ? { proposed: 'no-decision' }
-      : proposedMatter(candidate, outcome, vote, segmented);
+    const matter: Proposal = informs ? { reading: 'no-decision' } : proposedMatter(candidate, outcome, vote, segmented);
     found.decisions.push(decided(decisionOf(candidate, outcome, vote, segmented), matter));
   }
   return found;

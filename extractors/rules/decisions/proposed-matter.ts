@@ -1,7 +1,7 @@
 // Says what the rules have found of a matter: the meaning of its words, its vote and its result words.
 
 import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
-import { droppedBy, type LinkedMatter } from '#extractors/annotations/matter.ts';
+import { droppedBy, type Proposal } from '#extractors/annotations/proposal.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
 import { type FoundOutcome, isOperative, outcomeIn } from '#extractors/parse/decisions/outcome.ts';
@@ -23,16 +23,16 @@ export function proposedMatter(
   stated: FoundOutcome | null,
   vote: VoteAnnotation | null,
   segmented: Segmented,
-): LinkedMatter {
+): Proposal {
   const { kind, ruling, texts, vote: facts } = candidate.matter;
   const votes = vote?.result ? [vote.result] : [];
-  if (ruling) return { proposed: ruling.outcome, votes, result: droppedBy(ruling.outcome, ruling.span) };
+  if (ruling) return { reading: ruling.outcome, votes, result: droppedBy(ruling.outcome, ruling.span) };
   const words = vote?.result === 'fail' && facts.result === 'fail' && facts.resultSpan;
   // Unlabelled text was selected for a deciding phrase; a label says nothing about what follows it.
   const decides = (): boolean =>
     !candidate.labelled || isOperative(segmented, texts) || followsDecidingVerb(candidate.matter, segmented);
   return {
-    proposed: stated?.outcome ?? (kind === 'elected' ? 'elected' : decides() ? 'adopted' : 'unknown'),
+    reading: stated?.outcome ?? (kind === 'elected' ? 'elected' : decides() ? 'adopted' : 'unknown'),
     isPlain: true,
     isOpen: isOpen(candidate, stated, vote, segmented),
     votes,

@@ -1,41 +1,41 @@
 // One table gives every offline outcome, from a plain value.
 import { Visitor } from 'oxc-parser';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { LinkedMatter } from '#extractors/annotations/matter.ts';
-import { outcomeOf, outcomeRows } from '#extractors/annotations/outcome-table.ts';
+import { askRows, outcomeOf } from '#extractors/annotations/outcome-table.ts';
+import type { Proposal } from '#extractors/annotations/proposal.ts';
 import { extractPages, extractPagesWithoutTagger } from '#pipeline/jobs/workers/extract-pages.ts';
 import type { Profile } from '#schemas/learning/profile.ts';
 import { sourceFiles } from '#tests/architecture/source.ts';
 import { itemMinutes } from '#tests/facts/item-minutes.ts';
 
-it.each<[LinkedMatter, string, string]>([
-  [{ proposed: 'adopted' }, 'adopted', 'reader'],
-  [{ proposed: 'adopted', votes: ['fail'] }, 'rejected', 'lostVote'],
-  [{ proposed: 'postponed', mainVerb: 'postponed', votes: ['fail'] }, 'rejected', 'lostVote'],
-  [{ proposed: 'adopted', votes: ['fail'], result: { fate: 'carried' } }, 'adopted', 'reader'],
-  [{ proposed: 'adopted', votes: [null] }, 'adopted', 'reader'],
-  [{ proposed: 'elected', result: { fate: 'lost' } }, 'rejected', 'resultWords'],
-  [{ proposed: 'adopted', votes: ['fail'], result: { fate: 'withdrawn' } }, 'withdrawn', 'resultWords'],
-  [{ proposed: 'adopted', result: { fate: 'not-voted' } }, 'no-decision', 'resultWords'],
-  [{ proposed: 'adopted', isOpen: true, votes: ['tied'] }, 'unknown', 'noResult'],
-  [{ proposed: 'adopted', isOpen: true, votes: ['pass'] }, 'adopted', 'reader'],
-  [{ proposed: 'adopted', amendments: ['lost', 'carried'] }, 'adopted-amended', 'carriedAmendment'],
-  [{ proposed: 'adopted', amendments: ['carried'], votes: ['fail'] }, 'rejected', 'lostVote'],
-  [{ proposed: 'adopted', mainVerb: 'postponed', votes: ['pass'] }, 'postponed', 'mainVerb'],
-  [{ proposed: 'rejected', mainVerb: 'adopted' }, 'adopted', 'mainVerb'],
-  [{ proposed: 'elected', mainVerb: 'adopted' }, 'elected', 'reader'],
-  [{ proposed: 'unknown', isPlain: true, votes: ['pass'] }, 'adopted', 'wonVote'],
-  [{ proposed: 'unknown', votes: ['pass'] }, 'unknown', 'reader'],
-  [{ proposed: 'adopted', onList: 'adopted-amended' }, 'adopted', 'consentMotion'],
-  [{ proposed: 'noted', onList: 'adopted' }, 'noted', 'consentMotion'],
-  [{ proposed: 'adopted', onList: 'elected' }, 'adopted', 'consentMotion'],
-  [{ proposed: 'noted', onList: 'rejected' }, 'rejected', 'consentMotion'],
-  [{ proposed: 'adopted', onList: 'adopted', effect: 'refusal' }, 'rejected', 'carriedRefusal'],
-  [{ proposed: 'adopted', votes: ['pass'], effect: 'advice' }, 'recommended', 'superiorConfirms'],
-  [{ proposed: 'postponed', effect: 'adoption' }, 'adopted', 'misleadingWords'],
-  [{ proposed: 'withdrawn', effect: 'none' }, 'no-decision', 'passedOver'],
-])('%j is %s by %s', (matter, outcome, reason) => {
-  expect(outcomeOf(matter)).toEqual({ outcome, reason });
+it.each<[Proposal, string, string]>([
+  [{ reading: 'adopted' }, 'adopted', 'reader'],
+  [{ reading: 'adopted', votes: ['fail'] }, 'rejected', 'lostVote'],
+  [{ reading: 'postponed', mainVerb: 'postponed', votes: ['fail'] }, 'rejected', 'lostVote'],
+  [{ reading: 'adopted', votes: ['fail'], result: { fate: 'carried' } }, 'adopted', 'reader'],
+  [{ reading: 'adopted', votes: [null] }, 'adopted', 'reader'],
+  [{ reading: 'elected', result: { fate: 'lost' } }, 'rejected', 'resultWords'],
+  [{ reading: 'adopted', votes: ['fail'], result: { fate: 'withdrawn' } }, 'withdrawn', 'resultWords'],
+  [{ reading: 'adopted', result: { fate: 'not-voted' } }, 'no-decision', 'resultWords'],
+  [{ reading: 'adopted', isOpen: true, votes: ['tied'] }, 'unknown', 'noResult'],
+  [{ reading: 'adopted', isOpen: true, votes: ['pass'] }, 'adopted', 'reader'],
+  [{ reading: 'adopted', amendments: ['lost', 'carried'] }, 'adopted-amended', 'carriedAmendment'],
+  [{ reading: 'adopted', amendments: ['carried'], votes: ['fail'] }, 'rejected', 'lostVote'],
+  [{ reading: 'adopted', mainVerb: 'postponed', votes: ['pass'] }, 'postponed', 'mainVerb'],
+  [{ reading: 'rejected', mainVerb: 'adopted' }, 'adopted', 'mainVerb'],
+  [{ reading: 'elected', mainVerb: 'adopted' }, 'elected', 'reader'],
+  [{ reading: 'unknown', isPlain: true, votes: ['pass'] }, 'adopted', 'wonVote'],
+  [{ reading: 'unknown', votes: ['pass'] }, 'unknown', 'reader'],
+  [{ reading: 'adopted', onList: 'adopted-amended' }, 'adopted', 'consentMotion'],
+  [{ reading: 'noted', onList: 'adopted' }, 'noted', 'consentMotion'],
+  [{ reading: 'adopted', onList: 'elected' }, 'adopted', 'consentMotion'],
+  [{ reading: 'noted', onList: 'rejected' }, 'rejected', 'consentMotion'],
+  [{ reading: 'adopted', onList: 'adopted', asks: 'refuse' }, 'rejected', 'carriedRefusal'],
+  [{ reading: 'adopted', votes: ['pass'], isFinal: false }, 'recommended', 'superiorConfirms'],
+  [{ reading: 'postponed', wording: 'agrees' }, 'adopted', 'misleadingWords'],
+  [{ reading: 'withdrawn', wording: 'lapses' }, 'no-decision', 'passedOver'],
+])('%j is %s by %s', (proposal, outcome, reason) => {
+  expect(outcomeOf(proposal)).toEqual({ outcome, reason });
 });
 
 describe('the only writer of offline outcomes', () => {
@@ -62,7 +62,7 @@ describe('the only writer of offline outcomes', () => {
   };
 
   it.each(Object.entries(readers))('is asked for every decision of the %s', async (_, read) => {
-    const rows = outcomeRows as Record<string, () => string>;
+    const rows = askRows as Record<string, () => string>;
     const [[name, first]] = Object.entries(rows) as [[string, () => string]];
     onTestFinished(() => void Object.assign(rows, { [name]: first }));
     rows[name] = () => 'returned';

@@ -1,7 +1,7 @@
 // Finds the decision that a sum belongs to, if the sum is printed outside the text of all decisions.
 
 import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
-import { dropped } from '#extractors/annotations/matter.ts';
+import { dropped } from '#extractors/annotations/proposal.ts';
 import { hull, sharedLength } from '#extractors/annotations/spans.ts';
 import { asksToReconsider, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
 import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';

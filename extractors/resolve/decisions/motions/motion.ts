@@ -1,7 +1,7 @@
 // Defines a motion, and says what became of it.
 
 import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
-import type { Fate, Result } from '#extractors/annotations/matter.ts';
+import type { Fate, Result } from '#extractors/annotations/proposal.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import type { Rank } from '#extractors/parse/decisions/main-motions.ts';
 import type { Span } from '#extractors/text/span.ts';

@@ -3,7 +3,7 @@
 //   Ek moved to buy a mower.   The motion was carried.   RESOLVED that a mower be bought.      one decision
 
 import { passagesOf } from '#extractors/annotations/annotation.ts';
-import { carried, dropped, droppedBy } from '#extractors/annotations/matter.ts';
+import { carried, dropped, droppedBy } from '#extractors/annotations/proposal.ts';
 import { hull, overlap, spansIn } from '#extractors/annotations/spans.ts';
 import { maxLinkDistance } from '#extractors/assemble/placement.ts';
 import type { Segmented } from '#extractors/outline/model.ts';

@@ -3,7 +3,7 @@
 //   Motion: To buy a mower for $900.                  Ek moved to adopt the following resolution. Carried.
 //   Action: Approved buying a mower for $900.         BE IT RESOLVED that …
 
-import { carried } from '#extractors/annotations/matter.ts';
+import { carried } from '#extractors/annotations/proposal.ts';
 import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
 import type { Claim } from '#extractors/assemble/same/claim.ts';

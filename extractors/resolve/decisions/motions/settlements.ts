@@ -3,7 +3,7 @@
 //   The amendment failed 2-5.        Roll call on the main motion: …        The motion was withdrawn.
 
 import { passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
-import { carried, droppedBy, type Fate, passing, type Result } from '#extractors/annotations/matter.ts';
+import { carried, droppedBy, type Fate, passing, type Result } from '#extractors/annotations/proposal.ts';
 import { hull, sharedLength } from '#extractors/annotations/spans.ts';
 import { detailWords } from '#extractors/assemble/details/words.ts';
 import type { Ruling } from '#extractors/languages/word-lists/result-words.ts';

@@ -1,4 +1,4 @@
-// Defines the plain value from which the outcome of a decision follows.
+// Defines the plain value from which an outcome follows.
 import type { Outcome, Vote } from '#schemas/record.ts';
 import type { Span } from '../text/span.ts';
 
@@ -11,16 +11,30 @@ export interface Result {
   readonly words?: Span | undefined;
 }
 
-/**
- * What a carried decision does to its matter. `advice`: another body decides. `none`: the item was passed over.
- * `unproven`: nothing shows what was decided.
- */
-export type Effect = 'refusal' | 'advice' | 'adoption' | 'none' | 'unproven';
+/** What a proposal asks the meeting to do. */
+export type Ask = 'do' | 'refuse' | 'note' | 'recommend' | 'put-off' | 'refer';
 
-/** A motion with everything that is linked to it. */
-export interface LinkedMatter {
-  /** What its reader takes the text to mean: the network, the rules or a profile. */
-  readonly proposed: Outcome;
+/**
+ * What the whole wording shows, where single words have misled the reader. `agrees`: it only seems to refuse or put off.
+ * `unproven`: nothing shows what was decided. `lapses`: the item was passed over.
+ */
+export type Wording = 'agrees' | 'unproven' | 'lapses';
+
+/**
+ * Something that was put to the meeting, with all that answers it. It is a motion, an amendment, a point of a
+ * recommendation, an entry of a consent list, or a matter in a decision's own words.
+ */
+export interface Proposal {
+  /** Its words, if they are printed apart from the decision's, and its number in their list. */
+  readonly words?: readonly Span[] | undefined;
+  readonly number?: number | undefined;
+  /** By default, to do something. */
+  readonly asks?: Ask | undefined;
+  /** False if another body has the last word, true if this one has. */
+  readonly isFinal?: boolean | undefined;
+  /** What its reader takes the verdict to mean: the network, the model of verdicts, the rules or a profile. */
+  readonly reading: Outcome;
+  readonly wording?: Wording | undefined;
   /** What the main verb of the motion does, if its words settle that: "to defer", "to accept one bid and reject all others". */
   readonly mainVerb?: Outcome | undefined;
   /** Nothing suggests a motion to refuse or postpone, so it is adopted if it is carried. */
@@ -33,8 +47,6 @@ export interface LinkedMatter {
   readonly result?: Result | undefined;
   /** For an entry of a consent list: the outcome of the motion on that list. */
   readonly onList?: Outcome | undefined;
-  /** Set last, from the assembled facts. */
-  readonly effect?: Effect | undefined;
 }
 
 export const carried: ReadonlySet<string | undefined> = new Set(['adopted', 'adopted-amended', 'elected']);
