@@ -16,6 +16,8 @@ export interface Filters extends TypedFilter {
   readonly kind?: string | undefined;
   /** Include drafts and copies that another document supersedes. */
   readonly allVersions?: boolean | undefined;
+  /** Exclude closed items, unless they are already public. This masks nothing, so use the public catalogue. */
+  readonly publicOnly?: boolean | undefined;
   /** One of the item's keywords. */
   readonly keyword?: string | undefined;
   /** Only items with recorded dissent or a divided vote. */
@@ -47,6 +49,8 @@ export function conditionsOf(db: DatabaseSync, filters: Filters): Condition[] {
     db.prepare('SELECT 1 FROM meetings WHERE superseded_by IS NOT NULL LIMIT 1').get()
   )
     add('s.preferred');
+  if (filters.publicOnly === true)
+    add("(s.closed = 0 OR (SELECT entry ->> 'isAlreadyPublic' FROM document_inputs WHERE document = s.meeting))");
   const outcomes = filters.outcome === undefined ? [] : outcomesFoundBy(filters.outcome);
   const anyOutcome = (test: string): string => `(${outcomes.map(() => test).join(' OR ') || 'true'})`;
   if (outcomes.length > 0) add(anyOutcome("instr(s.outcomes, ' ' || ? || ' ') > 0"), ...outcomes);

@@ -21,8 +21,9 @@ export const search = defineTask({
     limit: z.int().min(1).max(1_000).default(10),
   }),
   run({ catalogue }, { query, public: publicOnly, limit, ...filters }): Promise<Found> {
+    const options = { ...filters, publicOnly };
     return catalogue.read(publicOnly, (db) =>
-      query.trim() === '' ? listItems(db, filters, limit) : searchWords(db, query, filters, limit),
+      query.trim() === '' ? listItems(db, options, limit) : searchWords(db, query, options, limit),
     );
   },
 });

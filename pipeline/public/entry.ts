@@ -44,6 +44,7 @@ export async function readPublicEntry(
     restrictedItems: empty.filter((item) => item.public === false).length,
     withheldItems: record.items.length - document.record.items.length,
     uncheckedItems: view.withheld.filter(({ type, uncheckedPages }) => type === 'item' && uncheckedPages).length,
+    isAlreadyPublic: view.withoutWording !== undefined,
     hidesNames: view.hidesNames,
     isUndecided: view.hasUndecidedMatches,
   };

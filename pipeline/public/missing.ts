@@ -75,6 +75,8 @@ export interface EntryState {
   readonly restrictedItems?: number | undefined;
   /** Nobody has cleared it for publication. An output of cleared documents lacks it for that. */
   readonly isUncleared?: boolean | undefined;
+  /** Then it shows its closed items too. */
+  readonly isAlreadyPublic?: boolean;
   /** A mask has taken its file's name, or a web address. */
   readonly hidesNames?: boolean | undefined;
   /** It shows words that may be a masked name. */

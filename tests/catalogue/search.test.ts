@@ -130,6 +130,11 @@ describe('a search', () => {
     expect(found('cykelsti', filters).total).toBe(count);
   });
 
+  it('leaves closed items out of what is public', () => {
+    expect(titles('drainage')).toContain('Drainage of the green');
+    expect(titles('drainage', { publicOnly: true })).not.toContain('Drainage of the green');
+  });
+
   it('shows the words as they are printed, marked, with page and box', () => {
     const [hit] = found('postponed').hits;
     const { text = '', highlights = [], page, box } = hit?.snippet ?? {};
