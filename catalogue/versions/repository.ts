@@ -3,7 +3,6 @@
 //   versions/<revision>.json
 //   successions/<later>.<earlier>   empty; what earlier releases stored instead
 import * as z from 'zod';
-import { markFormat9 } from '#pipeline/store/objects/format.ts';
 import { readRevision, revise } from '#pipeline/store/objects/revisions.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { documentState } from '#pipeline/store/records/repository.ts';
@@ -76,7 +75,6 @@ export async function changeVersions(store: Store, change: (current: StoredVersi
   const first = await readVersions(store);
   const [isSame, successions] = [JSON.stringify(change(first)) === JSON.stringify(first), await successionKeys(store)];
   if (isSame && successions.length === 0) return;
-  await markFormat9(store);
   await revise(store, prefix, storedVersions, (current = first) => change(current));
   for (const key of successions) await store.delete(key);
 }

@@ -7,7 +7,6 @@
 
 import { hash, randomBytes } from 'node:crypto';
 import * as z from 'zod';
-import { markFailuresInFeed } from '#pipeline/store/objects/format.ts';
 import { parseStored } from '#pipeline/store/objects/json.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
@@ -61,7 +60,6 @@ export async function* entriesAfter(store: Store, after: number): AsyncIterable<
  */
 export async function appendEntries(store: Store, last: number, entries: readonly JournalEntry[]): Promise<boolean> {
   const lines = entries.map(({ answer: _, ...entry }) => `${JSON.stringify(entry)}\n`).join('');
-  if (entries.some(({ op }) => op === 'failure')) await markFailuresInFeed(store);
   const answers = entries.map(({ answer }) => answer ?? null);
   if (answers.some(Boolean)) await store.putIfAbsent(answersKey(last + 1, lines), Buffer.from(JSON.stringify(answers)));
   return (await store.putIfAbsent(keyOf(last + 1), Buffer.from(lines))) === 'written';

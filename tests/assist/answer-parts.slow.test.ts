@@ -9,7 +9,7 @@ import { publicView } from '#pipeline/public/view.ts';
 import { readInputs } from '#pipeline/store/edits/repository.ts';
 import type { AnsweredItem } from '#schemas/assist/model.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
-import { fileOf, keysIn } from '../pipeline/volumes/samples.ts';
+import { fileOf } from '../pipeline/volumes/samples.ts';
 import { answerTo, archiveOf, minutes, pointerTo, settings, textOf } from './samples.ts';
 
 const withItem =
@@ -60,7 +60,6 @@ it('closes an item, which a later answer cannot open but a reviewer can', async 
   expect(withheld(await archive.record())).toEqual([]);
   await archive.assist(closing);
   expect(withheld(await archive.record())).toEqual(['i2 closed-item']);
-  expect(await keysIn(archive.store)).toContain('format/5.json');
   await archive.assist(answerTo, { model: 'another' });
   expect(archive.sent[1]).not.toContain('pond');
   expect(withheld(await archive.record())).toEqual(['i2 closed-item']);
@@ -120,7 +119,7 @@ it('withholds a document without items if a stale answer closed one', async () =
 });
 
 it.each(['Footpaths', 'Little Marsh'])('keeps a closure when the chunk with "%s" fails', async (words) => {
-  const { assistWith, record, store } = await archiveOf(unusual);
+  const { assistWith, record } = await archiveOf(unusual);
   for (const failed of [null, { failure: 'refused' } as const])
     await assistWith(
       async (request) => {
@@ -135,7 +134,6 @@ it.each(['Footpaths', 'Little Marsh'])('keeps a closure when the chunk with "%s"
     );
   expect((await record()).issues.map(({ code }) => code)).toContain('MODEL_FAILED');
   expect(withheld(await record())).toEqual(['i2 closed-item']);
-  expect(await keysIn(store)).toContain('format/5.json');
 });
 
 it('suggests a private person of a rejected answer, wherever the name is now', async () => {

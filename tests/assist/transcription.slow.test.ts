@@ -124,7 +124,6 @@ it('gives facts that lie on their ink, and pays once', async () => {
   const [x = 0, y = 0, , height = 0] = items[0]?.decisions[0]?.evidence[0]?.box ?? [];
   expect(Math.hypot(x - 60, y + height / 2 - 238)).toBeLessThan(6);
   expect(images().map((jpeg) => /Exif|adobe\.com/.test(jpeg.toString('latin1')))).toEqual([false, false, false, false]);
-  expect(await store.stat('format/5.json')).not.toBeNull();
   const file = await store.get(keys.transcriptionFile(id, extraction.pages[0]?.transcription?.sha256 ?? ''));
   expect(parseTranscription(Buffer.from(file ?? []))).toMatchObject({
     pages: [{ regions: [{ lines: { length: 8 } }] }],

@@ -58,7 +58,7 @@ function archive() {
 }
 
 it('lifts wording and what was inherited from it, but nothing that a person has hidden', async () => {
-  const { deliver, shown, exported, json, run, idOf, root, store } = archive();
+  const { deliver, shown, exported, json, run, idOf, root } = archive();
   await deliver('web', { 'signed.txt': minutes('walnut'), 'Appendix B.txt': paper }, '--by-wording');
   expect(await exported()).toMatchObject({ words: ['walnut', 'Wrenfield'], summary: { leftOutItems: 2 } });
 
@@ -74,7 +74,6 @@ it('lifts wording and what was inherited from it, but nothing that a person has 
     false,
   ]);
   expect((await run('show', signed)).stdout).toMatch(/^(?!.*closed-item).*Its file is already public/s);
-  expect(fs.readdirSync(path.join(store, 'format'))).not.toContain('7.json');
 
   // The internal version has the same wording, and a person closes one of those items there.
   await deliver('office', { 'draft.txt': minutes('chestnut') }, '--needs-approval');

@@ -100,7 +100,7 @@ it('says how to answer, and takes an approval for an answer, but not a review', 
   await json('corrections', 'clear', office);
   expect(await json(...publish)).toMatchObject({ published: 2 });
   expect(await json('import', web, '--already-public')).toMatchObject({ stillNeedApproval: [{ name: 'web.pdf' }] });
-  expect(fs.readdirSync(path.join(store, 'format'))).toContain('8.json');
+  expect(fs.readdirSync(path.join(store, 'format'))).toContain('10.json');
   const refused = await minutebook(['import', web, '--store', store], undefined, {
     MINUTEBOOK_PUBLICATION: 'yes',
   });

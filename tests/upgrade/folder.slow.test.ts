@@ -42,7 +42,7 @@ describe('a folder store written by 0.1.0', () => {
     // The other document with OCR has a text layer, which is read now that OCR is not forced.
     const repeated = [path.join(ids.scan, `${ocrVersion}-eng`, '1.json.gz')];
     expect(cached(cli.store).sort()).toEqual([...cached(frozen), ...repeated].sort());
-    expect(fs.readdirSync(path.join(cli.store, 'format'))).toEqual(['3.json']);
+    expect(fs.readdirSync(path.join(cli.store, 'format'))).toEqual(['10.json']);
   });
 
   it('detects edited records, old and new, and following the advice repairs them', async () => {

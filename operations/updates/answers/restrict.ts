@@ -1,7 +1,6 @@
 // Changes what the new files of sources get when stored files get an answer. Only an import opens a whole source.
 import { existsSync, statSync } from 'node:fs';
 import type { GivenAnswer } from '#pipeline/store/edits/publication-answers.ts';
-import { markFormat9 } from '#pipeline/store/objects/format.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Place } from '#schemas/updates.ts';
 import { changePlace, forgetPlace, idOf, rememberPlace } from '../places.ts';
@@ -36,7 +35,6 @@ export async function addSubfolder(store: Store, outer: Place, folder: string, a
     options: { within: outer.place },
     home: outer.home,
   } as const;
-  await markFormat9(store);
   await rememberPlace(store, { ...own, answer: answer === 'none' ? undefined : answer });
   return idOf(own);
 }
@@ -124,7 +122,6 @@ export async function waitForFiles(
 }
 
 export async function setWaiting(store: Store, id: string, change: (files: string[]) => string[]): Promise<void> {
-  if (change([]).length > 0) await markFormat9(store);
   await changePlace(store, id, ({ waitsFor = [], ...place }) => {
     const files = change(waitsFor);
     return files.length > 0 ? { ...place, waitsFor: files } : place;

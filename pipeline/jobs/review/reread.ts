@@ -9,7 +9,6 @@ import { type OcrPool, openOcrPool } from '#pipeline/readers/ocr/pool.ts';
 import { storeRereading } from '#pipeline/readers/ocr/rereadings.ts';
 import { optionsOfVersion } from '#pipeline/stages/edits/stored-options.ts';
 import { appendInput } from '#pipeline/store/edits/repository.ts';
-import { markFormat5 } from '#pipeline/store/objects/format.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { type DocumentState, documentState, meetingsOf, readRecord } from '#pipeline/store/records/repository.ts';
 import { baseVersion } from '#pipeline/store/records/versions.ts';
@@ -115,7 +114,6 @@ async function save(
     content: await storeRereading(store, id, withMarkers(one, marked)),
   }));
   if (read.length > 0) {
-    await markFormat5(store);
     await appendInput(store, id, (inputs) => {
       const known = rereadings(inputs);
       const pages = read.filter(({ page, content }) => known.get(page) !== content);

@@ -3,7 +3,6 @@
 import { optionsOfVersion } from '#pipeline/stages/edits/stored-options.ts';
 import { hasCurrentProfile } from '#pipeline/stages/profiles/assignment.ts';
 import { currentProfiles } from '#pipeline/stages/profiles/repository.ts';
-import { checkFormat } from '#pipeline/store/objects/format.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import type { Original } from '#pipeline/store/originals/original.ts';
 import { documentDescriber, nameInResult } from '#pipeline/store/records/backlog.ts';
@@ -72,7 +71,6 @@ export function openRebuilder({ store, address, jobs = 1 }: RebuilderOptions): R
     },
     async rebuild(id, override) {
       const file = await storedFile(store, id);
-      if (!hasStarted) await checkFormat(store, { mark: true });
       const configuration =
         override ?? (await optionsOfVersion(store, file.pending ?? (file.record ?? file.failure)?.version));
       const { version } = describeBuild(stageLabels, configuration);

@@ -10,7 +10,6 @@ import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isPlaceholder } from '#pipeline/system/local-paths.ts';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { type ArchiveMask, archiveMask } from '#schemas/edits/masks.ts';
-import { markArchiveMasks } from '../objects/format.ts';
 import { parseStored } from '../objects/json.ts';
 import type { Store } from '../objects/store.ts';
 import { quarantine } from '../records/quarantine.ts';
@@ -93,8 +92,6 @@ export async function putArchiveMask(store: Store, typed: string, author: string
     : words.replaceAll(/(?<!\p{L})\p{L}/gu, (first) => first.toUpperCase());
   const time = new Date().toISOString();
   const mask = { id: hash('sha256', `${time} ${quote}`).slice(0, 12), quote, author, time };
-  // An earlier release would import without the mask.
-  await markArchiveMasks(store);
   await store.putIfAbsent(`masks/${mask.id}.json`, Buffer.from(`${JSON.stringify({ formatVersion: 1, ...mask })}\n`));
   return { ...mask, applied: false };
 }

@@ -7,7 +7,6 @@
 import * as z from 'zod';
 import { orCorruption } from '#pipeline/system/system-errors.ts';
 import { type AnswerChange, answerChange, type PublicationAnswer } from '#schemas/edits/publication-answer.ts';
-import { markByWording, markNeedsApproval } from '../objects/format.ts';
 import { parseStored } from '../objects/json.ts';
 import { keys } from '../objects/keys.ts';
 import type { Store } from '../objects/store.ts';
@@ -130,9 +129,6 @@ export async function changeAnswer(
 ): Promise<Answered> {
   const changes = known ?? (await answerHistory(store, fileId));
   if (change === 'undo' && inForce(changes).length === 0) return { before: undefined, after: undefined };
-  // An earlier release would publish the file.
-  if (change === 'needs-approval') await markNeedsApproval(store);
-  if (change === 'by-wording') await markByWording(store);
   const signature = { formatVersion: 1, author, time: new Date().toISOString(), ...request };
   const bytes = Buffer.from(`${JSON.stringify(signature)}\n`);
   await store.putIfAbsent(keyOf(fileId, changes.length + 1, change), bytes);

@@ -1,7 +1,6 @@
 // Marks the files that their publisher has taken down. Each mark is an empty object, so one listing gives them all.
 //
 //   take-downs/<id>/<digest of the source's address>.<milliseconds>[.earlier]
-import { markFormat9 } from '../objects/format.ts';
 import type { Store } from '../objects/store.ts';
 import { noteEdit } from './recent.ts';
 
@@ -26,8 +25,6 @@ export async function readTakeDowns(store: Store): Promise<TakeDown[]> {
 }
 
 export async function takeDown(store: Store, file: string, source: string, wasReplaced = false): Promise<void> {
-  // An earlier release would publish the file.
-  await markFormat9(store);
   await store.putIfAbsent(
     `take-downs/${file}/${source}.${Date.now()}${wasReplaced ? '.earlier' : ''}`,
     new Uint8Array(),

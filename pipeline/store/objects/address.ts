@@ -2,7 +2,7 @@
 
 import { demandS3 } from '#pipeline/system/config/services.ts';
 import { openFolderStore } from './folder.ts';
-import { checkFormat } from './format.ts';
+import { withCurrentFormat } from './format.ts';
 import { openNullStore } from './null.ts';
 import { isS3Address } from './s3/address.ts';
 import type { Store } from './store.ts';
@@ -13,9 +13,7 @@ import type { Store } from './store.ts';
  */
 export async function openStore(address: string | null, options: { create: boolean }): Promise<Store> {
   if (address === null) return openNullStore();
-  const store = await openBackend(address, options);
-  await checkFormat(store, { mark: options.create });
-  return store;
+  return withCurrentFormat(await openBackend(address, options), options);
 }
 
 async function openBackend(address: string, options: { create: boolean }): Promise<Store> {

@@ -2,7 +2,6 @@
 import * as z from 'zod';
 import type { DocumentInput } from '#schemas/edits/input.ts';
 import { appendInput } from '../edits/repository.ts';
-import { markNewNames } from '../objects/format.ts';
 import type { Store } from '../objects/store.ts';
 
 const newName = z.object({ formatVersion: z.literal(1), path: z.string() });
@@ -15,6 +14,5 @@ export function newNameIn(inputs: readonly DocumentInput[]): string | null {
 
 export async function storeNewName(store: Store, fileId: string, path: string): Promise<void> {
   const data: z.infer<typeof newName> = { formatVersion: 1, path };
-  await markNewNames(store);
   await appendInput(store, fileId, (inputs) => (newNameIn(inputs) === path ? null : { kind: 'name', at: null, data }));
 }

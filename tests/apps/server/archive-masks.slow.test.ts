@@ -59,7 +59,7 @@ it('masks the stored documents that have the name, and touches no other', async 
   expect(await published(named)).toMatch(/^(?!.*Oakes).*"name":"a.pdf"/s);
   expect(await stateOf(named)).toMatchObject({ undoable: null, corrections: [{ number: 1 }] });
   expect(await stateOf(other)).toMatchObject({ corrections: [] });
-  expect(fs.readdirSync(path.join(site.store, 'format'))).toContain('4.json');
+  expect(fs.readdirSync(path.join(site.store, 'format'))).toContain('10.json');
 });
 
 it('masks a later import from its first record on', async () => {

@@ -114,12 +114,10 @@ it('has failures in the change feed only for a reader who asks', async () => {
   const feed = openChangeFeed(store);
   await fail();
   const start = await feed.head();
-  expect(await store.stat('format/8.json')).toBeNull();
   const first = await feed.withFailures(start);
   expect(first.changes).toMatchObject([
     { op: 'failure', document: single.id, failure: { code: 'limit', attempts: 1, file: { name: 'trust.pdf' } } },
   ]);
-  expect(await store.stat('format/8.json')).not.toBeNull();
   expect((await openChangeFeed(store).withFailures(first.cursor)).changes).toEqual([]);
   expect((await feed.since(null)).changes).toEqual([]);
   expect((await feed.since(null, undefined, await assumeProtected(store))).changes).toEqual([]);

@@ -6,7 +6,6 @@ import type { Rebuilder } from '#pipeline/jobs/workers/rebuild.ts';
 import type { LaidOutRecord } from '#pipeline/stages/edits/targets.ts';
 import { afterSaving, FailedAfterSaving } from '#pipeline/store/edits/after-saving.ts';
 import { appendInput } from '#pipeline/store/edits/repository.ts';
-import { markFormat5 } from '#pipeline/store/objects/format.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { documentState, listedMeetings } from '#pipeline/store/records/repository.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
@@ -136,7 +135,6 @@ async function plan(archive: Archive, meeting: CorrectedMeeting, edits: readonly
       only.op === 'line'
         ? correctedLine(source, only)
         : await pictureInput(archive.store, source, meeting.range, only.page);
-    await markFormat5(archive.store);
     return { inputs: [input], follow: input.at };
   }
   if (only && isBoundaryEdit(only)) return planBoundary(archive, meeting, source, only);

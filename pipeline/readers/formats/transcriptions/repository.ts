@@ -9,7 +9,6 @@ import * as z from 'zod';
 import { lineCorrections, rereadings } from '#extractors/annotators/corrections/log.ts';
 import { readRereading } from '#pipeline/readers/ocr/rereadings.ts';
 import { appendInput } from '#pipeline/store/edits/repository.ts';
-import { markConversions, markFormat5, markTranscriptions } from '#pipeline/store/objects/format.ts';
 import { keys } from '#pipeline/store/objects/keys.ts';
 import type { Body, Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
@@ -98,9 +97,6 @@ export function transcriptionKey(inputs: readonly DocumentInput[]): string {
 /** Pages that are not among the new ones keep their earlier transcription. True if anything changed. */
 export async function supplyTranscription(store: Store, id: string, pages: readonly NewPage[] = []): Promise<boolean> {
   if (pages.length === 0) return false;
-  await markTranscriptions(store);
-  if (pages.some(({ entry, bytes }) => entry.machine || gunzipSync(bytes).includes('"spelled":')))
-    await markFormat5(store);
   const objects = new Map<string, Body>();
   for (const { entry, bytes, file } of pages) {
     objects.set(keys.transcriptionFile(id, entry.sha256), typeof file === 'string' ? () => readFile(file) : file);
@@ -131,7 +127,6 @@ export async function supplyTranscription(store: Store, id: string, pages: reado
 export async function supplyCompanions(store: Store, id: string, companions: Companions = {}): Promise<boolean> {
   const { styleSheets, conversion } = companions;
   if (styleSheets === undefined && conversion === undefined) return false;
-  await (conversion === undefined ? markTranscriptions(store) : markConversions(store));
   const appended = await appendInput(store, id, (inputs) => {
     const earlier = dataOf(inputs.findLast(isTranscription));
     const data = { ...(conversion && { conversion }), ...earlier, ...(styleSheets && { styleSheets }) };
