@@ -2,7 +2,9 @@
 //
 //   Ayes: Holm, Lund Berg, Ek        Ayes: Holm/Lund/Berg        Councillor Holm Councillor Lund
 import type { NamedVote } from '#extractors/annotations/annotation.ts';
+import type { Layout } from '#extractors/layout/model.ts';
 import { fold } from '#extractors/text/folding.ts';
+import { memoised } from '#extractors/text/memoised.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { attendeeKey, type Scope } from '../context.ts';
 import { isTitle } from './names.ts';
@@ -52,12 +54,19 @@ export function withSeparatedNames(ballots: readonly NamedVote[], scope: Scope):
   });
 }
 
+/** By their last word, the distinct names of two words in the text. The same few are looked up for every vote. */
+const fullNamesIn = memoised<Layout, Map<string, string[]>>(() => new Map());
+
 /** The minutes print the first word elsewhere as the end of an attendee's full name. */
 function opensWithSurname(entry: Span, { segmented: { layout }, context }: Scope): boolean {
   const [word = ''] = sliceOf(layout.text, entry).split(/[\s/]/u);
   const person = attendeeKey(context, word);
-  const names = new RegExp(String.raw`\p{Lu}[\p{L}.]{1,20} ${RegExp.escape(word)}(?!\p{L}| \p{Lu})`, 'gu');
-  return person !== null && layout.text.matchAll(names).some(([name]) => attendeeKey(context, name) === person);
+  if (person === null) return false;
+  const names = fullNamesIn(layout).getOrInsertComputed(word, () => {
+    const pattern = new RegExp(String.raw`\p{Lu}[\p{L}.]{1,20} ${RegExp.escape(word)}(?!\p{L}| \p{Lu})`, 'gu');
+    return [...new Set(layout.text.match(pattern))];
+  });
+  return names.some((name) => attendeeKey(context, name) === person);
 }
 
 /** A new name starts after a title, and where the words so far name an attendee but no longer do with the next. */
