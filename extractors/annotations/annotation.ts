@@ -95,6 +95,8 @@ export interface DecisionAnnotation extends ItemClaim {
   /** Only a language model states it. The record has it if the decision is business. */
   readonly topic?: Topic | undefined;
   readonly proposal?: Proposal | undefined;
+  /** The other proposals of its row, which have the same outcome. */
+  readonly joined?: readonly Proposal[] | undefined;
   /** The row of the outcome table that applied, which `--explain` shows. */
   readonly reason?: string | undefined;
   /** Its proposal has the votes and result words that stand, and not just those that its reader saw. */

@@ -56,9 +56,18 @@ export const answerRows: Rows = {
 export const askRows: Rows = {
   /** "That the grant be refused. Approved." */
   carriedRefusal: ({ asks }, answer) => (asks === 'refuse' && passing.has(answer) ? 'rejected' : undefined),
+  /** "That the grant be refused. Not approved." does not say what is done instead. */
+  lostRefusal: ({ asks }, answer) =>
+    (asks === 'refuse' || asks === 'put-off') && answer === 'rejected' ? 'unknown' : undefined,
+  /** "That the report be noted. Approved." */
+  notedAsAsked: ({ asks }, answer) => (asks === 'note' && answer === 'adopted' ? 'noted' : undefined),
   /** "Approved, subject to ratification by the Council.", in the minutes of a committee. */
   superiorConfirms: ({ isFinal }, answer) =>
     isFinal === false && carried.has(answer) && answer !== 'elected' ? 'recommended' : undefined,
+  /** "That the matter be deferred. Approved." */
+  putOffAsAsked: ({ asks }, answer) => (asks === 'put-off' && answer === 'adopted' ? 'postponed' : undefined),
+  /** "That the matter be referred to the budget talks. Approved." */
+  referredAsAsked: ({ asks }, answer) => (asks === 'refer' && answer === 'adopted' ? 'referred' : undefined),
 };
 
 /** A verb of adoption corrects a misreading, but loses no detail. Any other verb corrects only an assumed adoption. */

@@ -35,6 +35,8 @@ export interface Proposal {
   /** What its reader takes the verdict to mean: the network, the model of verdicts, the rules or a profile. */
   readonly reading: Outcome;
   readonly wording?: Wording | undefined;
+  /** The name of the check that has read the wording, which `--explain` shows. */
+  readonly check?: string | undefined;
   /** What the main verb of the motion does, if its words settle that: "to defer", "to accept one bid and reject all others". */
   readonly mainVerb?: Outcome | undefined;
   /** Nothing suggests a motion to refuse or postpone, so it is adopted if it is carried. */

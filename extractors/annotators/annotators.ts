@@ -17,14 +17,12 @@ import type { Candidate } from '../tagger/decode/candidates.ts';
 import { accepted } from '../tagger/decode/choice.ts';
 import { attributes } from '../tagger/labels.ts';
 import { withAgreeingFacts } from '../validation/cross-checks/corrections.ts';
-import { withConsentDecisions } from './consent.ts';
 import { withCorrections } from './corrections/apply.ts';
 import { withPublication } from './corrections/publication.ts';
-import { withEffects } from './effects.ts';
 import { withoutHandwriting } from './handwriting.ts';
 import { withMetadata } from './metadata/apply.ts';
 import { type Taught, withModel } from './model/apply.ts';
-import { withPointDecisions } from './points/points.ts';
+import { withOutcomes } from './outcomes/outcomes.ts';
 import { withProfile } from './profile/apply.ts';
 import { waivedIn } from './profile/residual/targets.ts';
 import { withStated } from './stated.ts';
@@ -64,8 +62,7 @@ export function annotateFound(
     readings: tagging.candidates.filter(({ role }) => role === 'decision').map(readingOf),
   };
   const notes = { ...annotated.notes, ...missed, ...details, regions };
-  const listed = withConsentDecisions(withStated({ ...annotated, notes }));
-  return withAgreeingFacts(withPointDecisions(withEffects(listed)));
+  return withAgreeingFacts(withOutcomes(withStated({ ...annotated, notes })));
 }
 
 function readingOf({ start, end, touched, values }: Candidate): Reading {

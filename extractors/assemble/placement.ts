@@ -63,7 +63,7 @@ export function placeFacts(
       decisions: decisionsOf(item.id).map((decision) => ({
         ...withId(decision),
         votes: votesOf(item.id).flatMap((vote) =>
-          owners.get(vote) === decision || isAnsweredAt(decision, vote) ? [vote.id] : [],
+          sharesVerdict(owners.get(vote), decision) || isAnsweredAt(decision, vote) ? [vote.id] : [],
         ),
       })),
       votes: votesOf(item.id).map((vote) => ({
@@ -78,6 +78,15 @@ export function placeFacts(
     attachments: attachmentsOf(null).map(withId),
     origins: [...decisions, ...votes, ...attachments].map(({ id, annotation }) => [id, annotation]),
   };
+}
+
+/** It is the owner of a vote, or another row of the same verdict. */
+function sharesVerdict(owner: Placed<Decision> | undefined, decision: Placed<Decision>): boolean {
+  const [one, other] = [owner, decision].map((each) => {
+    const original = each && originalOf(each.annotation);
+    return original?.role === 'decision' ? original.answer : undefined;
+  });
+  return owner === decision || (one !== undefined && other !== undefined && sameSpan(one, other));
 }
 
 /** One motion may settle several decisions of an item, which only a language model can tell. */

@@ -11,6 +11,7 @@ import { type Span, sliceOf } from '../text/span.ts';
 import { describeAttributes } from './attributes.ts';
 import { type Entry, entriesOf } from './entries.ts';
 import { motionLines } from './motions.ts';
+import { outcomeLines } from './outcomes.ts';
 import { quote } from './quote.ts';
 
 const roleOrder: ReadonlySet<Role> = new Set([...meetingFields, 'attendee', ...roles] as const);
@@ -31,6 +32,8 @@ export function explainMeeting(found: Pick<Found, 'candidates'>, annotated: Anno
   });
   const motions = motionLines(found, annotated);
   if (motions.length > 0) sections.push(['motions', ...motions].join('\n'));
+  const outcomes = outcomeLines(annotated);
+  if (outcomes.length > 0) sections.push(['outcomes', ...outcomes].join('\n'));
   const regions = annotated.notes.regions?.map((region) => regionLine(region, layout)) ?? [];
   if (regions.length > 0) sections.push(['regions', ...regions].join('\n'));
   const [first = 1, last = first] = [layout.pdfPages[0]?.number, layout.pdfPages.at(-1)?.number];

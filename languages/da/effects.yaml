@@ -7,7 +7,7 @@ parts:
   give: (give|gives|giver|gav|givet|meddele|meddeles|meddeler|meddelte|meddelt)
 refusing: [afslå, afslås, afslår, afslog, afslaa, afslaas, afvise, afvises, afviser, afviste, nægte, nægtes, nægter,
   forkaste, forkastes, forkaster, fraråde, frarådes, fraråder, <give> … … afslag,
-  afslag* … (gives|meddeles|fastholdes|stadfæstes), (fasthold*|stadfæst*) … afslag*,
+  afslag* … (gives|meddeles|fastholdes|stadfæstes|står ved magt), (fasthold*|stadfæst*) … afslag*,
   'afslag* af #. * (fastholdes|stadfæstes)', '(indstille*|anbefale*) [til|et] afslag',
   (sige|siger|siges|takke|takker|takkes) … nej, 'ikke [at|kan|skal|bør|vil] (<grant>|<granted>|<grants>)',
   '(kan|vil|ønsker) … ikke [at] (<grant>|<granted>)', '(<granted>|<grants>) [der|dog|derfor] ikke',

@@ -14,7 +14,8 @@ labels:
       förslag till *(fullmäktige|styrelsen|nämnden|mötet|stämman), '*s förslag till beslut',
       '*- och *s förslag [till beslut]', '* *s förslag', '* *s förslag till beslut',
       '(*direktör|*chef|*sekreterare|ordförande|föredragande|*mästare|*rektor|*föreståndare)… förslag [till beslut]',
-      '*s beslutsförslag', 'förvaltningens förslag [till beslut]', 'arbetsutskottets förslag [till beslut]', beredning,
+      '*s beslutsförslag', '[*] *s beslutsförslag till *(fullmäktige|styrelsen)',
+      'förvaltningens förslag [till beslut]', 'arbetsutskottets förslag [till beslut]', beredning,
       beredning i *, styrelsens förslag till beslut, rekommendation, förslag från *, huvudförslag,
       '*s yttrande och förslag', ordförandens förslag till beslut, föredragandens förslag, styrelsens yttrande,
       '*s ställningstagande']

@@ -91,7 +91,12 @@ function editedTarget(
 }
 
 /** The change was made on a decision that is now read point by point. It holds for all of that text, and for no single point. */
-function isDivided(touched: readonly Target[], { passages }: LocatedChange): boolean {
+function isDivided(touched: readonly Target[], { passages, before, values }: LocatedChange): boolean {
+  // One verdict may give several rows with the same text. A change that saw the points of one of them is about that row.
+  const { operative } = before ?? values ?? {};
+  const isSeen = (target: Target): boolean =>
+    hasSameEnds(target.evidence, passages) && !('operative' in changedValues(target.values, { operative }));
+  if (operative && touched.some(isSeen)) return false;
   const isPart = ({ annotation, evidence }: Target): boolean =>
     'answer' in annotation && sharedLength(evidence, passages) > minSimilarity * lengthOf(evidence);
   return touched.filter(isPart).length > 1;

@@ -2,7 +2,7 @@
 import type { DecisionAnnotation, FactAnnotation, HeadingAnnotation } from '#extractors/annotations/annotation.ts';
 import { overlap, sameSpan } from '#extractors/annotations/spans.ts';
 import { spanKey } from '#extractors/text/span.ts';
-import { entryDecision } from '../consent.ts';
+import { entryDecision } from '../outcomes/consent.ts';
 
 export interface AnsweredFacts {
   readonly heading: HeadingAnnotation | null;

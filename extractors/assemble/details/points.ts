@@ -35,7 +35,11 @@ export function splitIntoPoints(whole: Span, place: Scope): DecisionPart[] {
   const listed = partsIn(segmented, [whole]);
   if (listed.length > 0)
     return listed.map((part) => ({ ...part, evidence: part.evidence.map((entry) => ({ ...entry, rule })) }));
-  const leads = paragraphsOf(place, whole).filter((paragraph) => opensWithThat(paragraph, place));
+  // The first "that" may end the label above.
+  const before =
+    / (\p{L}{2,4}):? $/u.exec(segmented.folded.slice(Math.max(0, whole.start - 7), whole.start))?.[1] ?? '';
+  const isLed = segmented.lexicon.language.general.that.includes(before);
+  const leads = paragraphsOf(place, whole).filter((each, i) => (i === 0 && isLed) || opensWithThat(each, place));
   const spans =
     leads.length < 2 ? [whole] : leads.map(({ start }, i) => ({ start, end: leads[i + 1]?.start ?? whole.end }));
   return spans.map((span) => ({ text: sliceOf(text, span), evidence: cite(place, span, rule) }));
@@ -85,6 +89,8 @@ export function answerablePoints(sections: readonly Span[], place: ItemPlace): S
   const paragraphs = paragraphsOf(place, only).filter((each) => wordsIn(place, each) > 1);
   const lead = paragraphs.findIndex(({ start, end }) => /(?:[:,;]|[,:] \p{L}{2,4})$/u.test(text.slice(start, end)));
   const listed = paragraphs.slice(lead === 0 ? 1 : 0);
+  // After the only "that", further paragraphs go on with that point.
+  if (listed[0] && opensWithThat(listed[0], place)) return points;
   return listed.length > 1 && (lead === 0 || /^\p{Ll}/u.test(sliceOf(text, only))) ? listed : points;
 }
 

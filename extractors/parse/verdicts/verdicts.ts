@@ -18,9 +18,10 @@ import { isMoved, opensProposal, withCarriedProposals } from './proposals.ts';
 import { type Point, type Reference, referencesIn } from './references.ts';
 
 /** The span is all that is said on its points, with their votes and remarks. */
-export interface Verdict extends Span {
+export interface PointVerdict extends Span {
   /** `rest`: all that no other verdict names. */
   readonly points: readonly Point[] | 'rest';
+  readonly clauses: readonly Clause[];
   /** The words that dispose of them, if there are any. */
   readonly clause: (Clause & { readonly meaning: Outcome }) | undefined;
   /** Its points are only excepted from another verdict. */
@@ -44,7 +45,7 @@ const has = (matcher: PhraseMatcher<unknown>, span: Span, { folded }: Segmented)
   hasPhrase(matcher, sliceOf(folded, span));
 
 /** `count` is the number of points that the recommendation has. A decision that names none is one verdict on the rest. */
-export function verdictsIn(decision: Span, count: number, segmented: Segmented): Verdict[] {
+export function verdictsIn(decision: Span, count: number, segmented: Segmented): PointVerdict[] {
   const references = referencesIn(decision, segmented);
   const labels = labelsAmong(references, decision, count, segmented);
   const mentions = references.filter(
@@ -66,8 +67,8 @@ export function verdictsIn(decision: Span, count: number, segmented: Segmented):
     const heads = [{ start: label?.start ?? text.start, points: label?.points ?? ('rest' as const) }, ...named];
     return heads.flatMap(({ start, points }, at) => {
       const span = trimmed(segmented.layout.text, { start, end: heads[at + 1]?.start ?? text.end });
-      const own = { ...span, points, isException: isException(span, segmented) };
-      return span.start < span.end ? { ...own, ...reading(spansIn(clauses, span), segmented) } : [];
+      const own = { ...span, points, clauses: spansIn(clauses, span), isException: isException(span, segmented) };
+      return span.start < span.end ? { ...own, ...reading(own.clauses, segmented) } : [];
     });
   });
 }
@@ -79,8 +80,8 @@ function headsAmong(
   isLabelled: boolean,
   count: number,
   segmented: Segmented,
-): Pick<Verdict, 'start' | 'points'>[] {
-  const heads: Pick<Verdict, 'start' | 'points'>[] = [];
+): Pick<PointVerdict, 'start' | 'points'>[] {
+  const heads: Pick<PointVerdict, 'start' | 'points'>[] = [];
   for (const [at, clause] of clauses.entries()) {
     const mentioned = spansIn(mentions, clause);
     const isAside = !isLabelled && heads.length === 0 && isRemarkOn(mentioned, clause, segmented);
@@ -97,14 +98,17 @@ function headsAmong(
 }
 
 /** The only point that is named is taken out, and the whole then passes: "Punkt 2 udgår. Godkendt." */
-function restAfterRemoval([first, next]: readonly Clause[], segmented: Segmented): Pick<Verdict, 'start' | 'points'>[] {
+function restAfterRemoval(
+  [first, next]: readonly Clause[],
+  segmented: Segmented,
+): Pick<PointVerdict, 'start' | 'points'>[] {
   const isRemoved = first && isVerdict(first) && (first.meaning === 'postponed' || first.meaning === 'withdrawn');
   const passes = next && isVerdict(next) && next.meaning === 'adopted' && isOnWhole(next, segmented);
   return isRemoved && passes ? [{ start: next.start, points: 'rest' }] : [];
 }
 
 /** A bare verdict, or a short one on the recommendation: "Ikke godkendt", "Indstillingen blev herefter godkendt". */
-function isOnWhole(span: Span, segmented: Segmented): boolean {
+export function isOnWhole(span: Span, segmented: Segmented): boolean {
   const { folded, lexicon } = segmented;
   if (has(matchers(lexicon).recommendations, span, segmented))
     return wordCount(folded, span.start, span.end) <= maxWholeWords;
@@ -226,7 +230,10 @@ function isException(clause: Span, { folded, lexicon }: Segmented): boolean {
 }
 
 /** The first verdict counts, unless it only takes note and the matter is then put off. A member's proposal is none. */
-export function reading(clauses: readonly Clause[], segmented: Segmented): Pick<Verdict, 'clause' | 'lostMotions'> {
+export function reading(
+  clauses: readonly Clause[],
+  segmented: Segmented,
+): Pick<PointVerdict, 'clause' | 'lostMotions'> {
   const { recommendations } = matchers(segmented.lexicon);
   const motions: (Span & { readonly isLost: boolean })[] = [];
   let open: Clause | undefined;

@@ -1,4 +1,5 @@
 // Detects the words that are never what was decided.
+import { textKey } from '#extractors/annotations/quotes.ts';
 import { byStart, factSpan, hull, sharedLength } from '#extractors/annotations/spans.ts';
 import { listParts } from '#extractors/languages/names/names.ts';
 import { moneyIn } from '#extractors/parse/amounts/amounts.ts';
@@ -7,6 +8,7 @@ import { namesSponsor } from '#extractors/parse/items/sponsors.ts';
 import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
 import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import { isCarried, type Place, paragraphsOf, sentencesOf, wordsIn } from '../place.ts';
+import { referenceIn } from '../reference.ts';
 import { cuesIn, detailWords, hasCue } from '../words.ts';
 
 /** Words of a mover's name, with titles and initials. */
@@ -63,6 +65,19 @@ export function isOfLostMotion(span: Span, place: Place): boolean {
   const [next] = lost.length > 0 ? sentencesOf(place, [below]) : [];
   const vote = next && lost.find((each) => each.start >= span.end && each.start < next.end);
   return Boolean(vote && ![amendments, moving].some((each) => hasCue(each, segmented.folded, hull([next, vote]))));
+}
+
+/** "Advice: ~The school is closed.~ Ek proposed: The school stays. Decision: The school stays.": a later proposal has won. */
+export function isBeaten(span: Span, place: Place): boolean {
+  const { segmented, passages, decision, segment } = place;
+  const below = { start: span.end, end: hull(passages).start };
+  const isAdvice = segment.sections.some(({ role, body }) => role === 'recommendation' && overlaps(body, span));
+  if (!isAdvice || !isCarried(decision.outcome) || below.start >= below.end) return false;
+  const [moved] = cuesIn(detailWords(segmented.lexicon).moving, segmented.folded, below);
+  const [first] = moved && referenceIn(passages, place) === null ? sentencesOf(place, passages) : [];
+  const keyOf = (each: Span): string => textKey(sliceOf(segmented.layout.text, each));
+  if (!moved || !first || keyOf(span).includes(keyOf(first))) return false;
+  return keyOf({ ...below, start: moved.end }).includes(keyOf(first));
 }
 
 /** "Proposed increase: $337" is not what "Motion and second for an increase of $95" has decided. */

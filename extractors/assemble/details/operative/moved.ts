@@ -1,6 +1,7 @@
 // The preferences that take the words of a motion, or those that a source has marked, as the operative text.
 
 import { byStart, firstOffset, hull, sharedLength } from '#extractors/annotations/spans.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
 import { actOf } from '#extractors/parse/decisions/refusal.ts';
 import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
@@ -62,9 +63,11 @@ export function refusalAdvised(place: Search): Span[] {
   // "to override the recommendation ~and~ approve the permit" decides something of its own.
   const [rest = ''] = folded.slice(noun?.end, hull(place.passages).end).split('.', 1);
   if (!stem || rest.split(' ').some((word) => lexicon.language.general.and.includes(word))) return [];
-  const advises = (span: Span): boolean => sliceOf(folded, span).includes(stem);
+  const advises = (span: Span): boolean =>
+    sliceOf(folded, span).includes(stem) || hasCue(decisionMatchers(lexicon).recommending, folded, span);
   const [advice, other] = sentencesOf(place, [surroundings(place).before]).filter(advises);
-  if (!advice || other || advises(place.segment.title) || place.decision.outcome !== 'adopted') return [];
+  if (!advice || other || advises(place.segment.title) || !['adopted', 'recommended'].includes(place.decision.outcome))
+    return [];
   // A figure after it may belong to more advice: "He advised an award of £900 to the second bidder."
   if (/\d/u.test(folded.slice(advice.end, firstOffset(place.passages)))) return [];
   // "The auditor recommended that the council should not accept cash." sets a rule, and refuses no request.

@@ -8,7 +8,7 @@ import { hull, sharedLength } from '#extractors/annotations/spans.ts';
 import type { Span } from '#extractors/text/span.ts';
 import type { DecisionPart } from '#schemas/record.ts';
 import type { Place } from '../place.ts';
-import { isNoMatter, isOfLostMotion } from './exclusions.ts';
+import { isBeaten, isNoMatter, isOfLostMotion } from './exclusions.ts';
 import {
   announcedText,
   earlierRecommendation,
@@ -66,7 +66,7 @@ export function operativeOf(place: Place, sources: Sources): DecisionPart[] {
   if (!search) return [];
   const { marked } = search;
   if (search.isAnswer) {
-    const points = marked.map((each) => partAt(each, place));
+    const points = marked.map((each) => partAt(marked.length > 1 ? withNumber(each, place) : each, place));
     return isRestated(points, place, referred.restatedShare) ? [] : points;
   }
   for (const { find, restatedShare, narrowsMarks } of Object.values(preferences)) {
@@ -79,9 +79,21 @@ export function operativeOf(place: Place, sources: Sources): DecisionPart[] {
   return [];
 }
 
+/** Where a row joins several points, each keeps the number by which its verdict names it. */
+function withNumber({ start, end }: Span, { segmented }: Place): Span {
+  const before = segmented.layout.text.slice(Math.max(0, start - 7), start);
+  const [number = ''] = /(?<=\s)\(?(?:\d{1,2}|[a-h])[.)][ \t]$/u.exec(before) ?? [];
+  return { start: start - number.length, end };
+}
+
 function isMatter(evidence: readonly Span[], place: Place): boolean {
   const span = hull(evidence);
-  return sharedLength(evidence, place.passages) === 0 && !isNoMatter(span, place) && !isOfLostMotion(span, place);
+  return (
+    sharedLength(evidence, place.passages) === 0 &&
+    !isNoMatter(span, place) &&
+    !isOfLostMotion(span, place) &&
+    !isBeaten(span, place)
+  );
 }
 
 function isRestated(parts: readonly DecisionPart[], { decision }: Place, share: number): boolean {

@@ -13,7 +13,7 @@ import { cite, isCarried, type Place, sentencesOf, wordsIn } from '../place.ts';
 import { type Reference, referenceIn } from '../reference.ts';
 import { adoptedSubstitute } from '../substitutes.ts';
 import { detailWords, hasCue } from '../words.ts';
-import { isNoMatter, isOfLostMotion } from './exclusions.ts';
+import { isBeaten, isNoMatter, isOfLostMotion } from './exclusions.ts';
 import { earlierHandling, sectionOf } from './sections.ts';
 
 export interface Sources {
@@ -108,7 +108,9 @@ function taggedFor(place: Place, motionWords: Span | undefined, { origins, propo
   const taken = decisions.flatMap((each) => [factSpan(each), ...(givenBy(origins.get(each.id)) ?? [])]);
   const own = inItem.filter((text) => {
     const owner = decisions.find((each) => factSpan(each).start >= text.end) ?? decisions.at(-1);
-    return owner === decision && sharedLength(taken, [text]) === 0 && !isOfLostMotion(text, place);
+    return (
+      owner === decision && sharedLength(taken, [text]) === 0 && !isOfLostMotion(text, place) && !isBeaten(text, place)
+    );
   });
   // With "That it be refused." as its matter, "Refused." would say the opposite.
   const isFollowed = decision.outcome === 'rejected' && outcomeIn(segmented, own)?.outcome === 'rejected';

@@ -1,15 +1,16 @@
 // Finds the motions that decide a list of items, and those on the entries that were pulled from it.
+
+import { textKey } from '#extractors/annotations/quotes.ts';
+import { firstOffset } from '#extractors/annotations/spans.ts';
+import { coverageOf } from '#extractors/assemble/consent.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { decidesTogether, headsConsentList, listsNothing, namesConsentList } from '#extractors/parse/items/consent.ts';
+import { itemsByName } from '#extractors/parse/items/item-references.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import type { Decision, Item } from '#schemas/record.ts';
-import { textKey } from '../annotations/quotes.ts';
-import { firstOffset } from '../annotations/spans.ts';
-import { coverageOf } from '../assemble/consent.ts';
-import type { Draft } from '../assemble/draft.ts';
-import { decisionMatchers } from '../parse/decisions/matchers.ts';
-import { resultMatchers } from '../parse/decisions/rulings.ts';
-import { decidesTogether, headsConsentList, listsNothing, namesConsentList } from '../parse/items/consent.ts';
-import { itemsByName } from '../parse/items/item-references.ts';
-import { fold } from '../text/folding.ts';
-import { hasPhrase } from '../text/phrases/matcher.ts';
 
 interface Motion {
   readonly decision: Decision;

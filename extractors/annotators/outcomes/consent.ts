@@ -1,24 +1,24 @@
 // Gives each entry of a consent list the outcome of the motion on that list, wherever the motion is printed.
 
+import type { Annotation, DecisionAnnotation } from '#extractors/annotations/annotation.ts';
+import { decided } from '#extractors/annotations/outcome-table.ts';
+import { regionAt } from '#extractors/annotations/regions.ts';
+import { hull, offsetIn, spansIn } from '#extractors/annotations/spans.ts';
+import { assemble } from '#extractors/assemble/assemble.ts';
+import { consentEntryRule } from '#extractors/assemble/consent.ts';
+import { detailWords } from '#extractors/assemble/details/words.ts';
+import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
+import type { Lexicon } from '#extractors/languages/lexicon.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { findDates } from '#extractors/text/dates.ts';
+import { findPhrases, hasPhrase, startsWithPhrase } from '#extractors/text/phrases/matcher.ts';
+import { sentencesIn } from '#extractors/text/sentences.ts';
+import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Item, Outcome } from '#schemas/record.ts';
-import type { Annotation, DecisionAnnotation } from '../annotations/annotation.ts';
-import { decided } from '../annotations/outcome-table.ts';
-import { regionAt } from '../annotations/regions.ts';
-import { hull, offsetIn, spansIn } from '../annotations/spans.ts';
-import { assemble } from '../assemble/assemble.ts';
-import { consentEntryRule } from '../assemble/consent.ts';
-import { detailWords } from '../assemble/details/words.ts';
-import type { Annotated, Draft } from '../assemble/draft.ts';
-import type { Lexicon } from '../languages/lexicon.ts';
-import { hasGrounds } from '../parse/decisions/grounds.ts';
-import { decisionMatchers } from '../parse/decisions/matchers.ts';
-import { outcomeIn } from '../parse/decisions/outcome.ts';
-import { resultMatchers } from '../parse/decisions/rulings.ts';
-import { wordCount } from '../text/characters.ts';
-import { findDates } from '../text/dates.ts';
-import { findPhrases, hasPhrase, startsWithPhrase } from '../text/phrases/matcher.ts';
-import { sentencesIn } from '../text/sentences.ts';
-import { type Span, sliceOf } from '../text/span.ts';
 import { consentMotionsIn } from './consent-motions.ts';
 
 /** Words of a paragraph that describes an entry. */
@@ -37,7 +37,7 @@ export function entryDecision(
   );
 }
 
-export function withConsentDecisions(input: Annotated): Annotated {
+export function withConsentEntries(input: Annotated): Annotated {
   const draft = assemble(input);
   const { origins, segmented } = draft;
   const moved = new Map<Annotation | undefined, number>();

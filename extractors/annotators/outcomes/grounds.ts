@@ -2,32 +2,31 @@
 //
 //   Collection of Refuse        Consent agenda: Rejecting all bids        SECONDER: None        The motion failed.
 //   a title                     an entry of a list that is carried        an empty field        a verdict
-import type { Decision, Item, Outcome, Vote } from '#schemas/record.ts';
-import type { DecisionAnnotation } from '../annotations/annotation.ts';
-import { passing } from '../annotations/proposal.ts';
-import { sharedLength, united } from '../annotations/spans.ts';
-import { passagesOf, sentencesOf } from '../assemble/details/place.ts';
-import { cuesIn, hasCue } from '../assemble/details/words.ts';
-import type { Draft } from '../assemble/draft.ts';
-import { hasGrounds } from '../parse/decisions/grounds.ts';
-import { decisionMatchers, hasDecidingWords } from '../parse/decisions/matchers.ts';
-import { isAdjective, longSubjectEnd, saysCarried } from '../parse/decisions/motion-wording.ts';
-import { outcomeIn } from '../parse/decisions/outcome.ts';
-import { actOf, opensWithRefusal } from '../parse/decisions/refusal.ts';
-import { distantRulings, resultMatchers, rulingIn } from '../parse/decisions/rulings.ts';
-import { lacksSubject } from '../parse/decisions/subjectless.ts';
-import { nothing, opensEmptyField } from '../parse/empty-fields.ts';
-import { headsConsentList, namesConsentList } from '../parse/items/consent.ts';
-import { voteMatchers } from '../parse/votes/matchers.ts';
-import { isMotion, reportedOutcome } from '../resolve/decisions/context.ts';
-import { isDitto } from '../resolve/decisions/links.ts';
-import { minUnstated } from '../resolve/decisions/proposals.ts';
-import { wordCount } from '../text/characters.ts';
-import { fold } from '../text/folding.ts';
-import { openingOf } from '../text/phrases/matcher.ts';
-import { outside, overlaps, placedIn, type Span, sliceOf } from '../text/span.ts';
 
-export type Effect = 'refusal' | 'advice' | 'adoption' | 'none' | 'unproven';
+import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
+import { type Proposal, passing, type Wording } from '#extractors/annotations/proposal.ts';
+import { sharedLength, united } from '#extractors/annotations/spans.ts';
+import { passagesOf, sentencesOf } from '#extractors/assemble/details/place.ts';
+import { cuesIn, hasCue } from '#extractors/assemble/details/words.ts';
+import type { Draft } from '#extractors/assemble/draft.ts';
+import { hasGrounds } from '#extractors/parse/decisions/grounds.ts';
+import { decisionMatchers, hasDecidingWords } from '#extractors/parse/decisions/matchers.ts';
+import { isAdjective, longSubjectEnd, saysCarried } from '#extractors/parse/decisions/motion-wording.ts';
+import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { actOf, opensWithRefusal } from '#extractors/parse/decisions/refusal.ts';
+import { distantRulings, resultMatchers, rulingIn } from '#extractors/parse/decisions/rulings.ts';
+import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
+import { nothing, opensEmptyField } from '#extractors/parse/empty-fields.ts';
+import { headsConsentList, namesConsentList } from '#extractors/parse/items/consent.ts';
+import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
+import { isMotion, reportedOutcome } from '#extractors/resolve/decisions/context.ts';
+import { isDitto } from '#extractors/resolve/decisions/links.ts';
+import { minUnstated } from '#extractors/resolve/decisions/proposals.ts';
+import { wordCount } from '#extractors/text/characters.ts';
+import { fold } from '#extractors/text/folding.ts';
+import { openingOf } from '#extractors/text/phrases/matcher.ts';
+import { outside, overlaps, placedIn, type Span, sliceOf } from '#extractors/text/span.ts';
+import type { Decision, Item, Outcome, Vote } from '#schemas/record.ts';
 
 /** Words at the end of a sentence that hold its verb: "did not pass". */
 const maxVerbWords = 3;
@@ -41,13 +40,14 @@ export function titleOf({ order }: Item, { segmented }: Draft): Span[] {
     : [title];
 }
 
-/** What becomes of a rejection or withdrawal that lacks a verdict. Undefined if it has one, or is neither. */
+/** What the wording shows of a rejection or withdrawal that lacks a verdict. Undefined if it has one, or is neither. */
 export function withoutVerdict(
-  decision: Decision,
-  { outcome, proposal, outcomeWords, operative = [], motion, source, start, end }: DecisionAnnotation,
+  outcome: Outcome,
+  { decision, origin, proposal }: { decision: Decision; origin: DecisionAnnotation; proposal: Proposal },
   item: Item,
   draft: Draft,
-): Effect | undefined {
+): Wording | undefined {
+  const { outcomeWords, motion, source, start, end } = origin;
   // The motion on a consent list proves the outcome of its entries.
   if ((outcome !== 'rejected' && outcome !== 'withdrawn') || motion) return undefined;
   const { segmented } = draft;
@@ -61,11 +61,11 @@ export function withoutVerdict(
       ? Boolean(no) || (!isListed && sharedLength(evidence, title) === 0)
       : (yes ?? Infinity) < (no ?? 0);
   // A result without words is that of a lost election.
-  if (votes.some(isLost) || (proposal?.result?.fate === 'lost' && !proposal.result.words)) return undefined;
+  if (votes.some(isLost) || (proposal.result?.fate === 'lost' && !proposal.result.words)) return undefined;
   const own = united([
     ...passagesOf(layout, decision.evidence),
-    ...[outcomeWords, proposal?.result?.words].flatMap((words) => words ?? []),
-    ...(proposal?.asks === 'refuse' ? operative : []),
+    ...[outcome === origin.outcome ? outcomeWords : undefined, proposal.result?.words].flatMap((words) => words ?? []),
+    ...(proposal.asks === 'refuse' ? (proposal.words ?? []) : []),
   ]);
   const said = (spans: readonly Span[]): Span[] =>
     sentencesOf(draft, spans)
@@ -74,7 +74,7 @@ export function withoutVerdict(
   const [sentences, voted] = [said(own), said(votes.flatMap(({ evidence }) => passagesOf(layout, evidence)))];
   const isCarried =
     isListed ||
-    proposal?.result?.fate === 'carried' ||
+    proposal.result?.fate === 'carried' ||
     votes.some(({ result, evidence }) => result === 'pass' && sharedLength(evidence, title) === 0) ||
     sentences.some((each) => passing.has(reportedOutcome(each, segmented)));
   const free = sentences.filter((each) =>
@@ -88,7 +88,7 @@ export function withoutVerdict(
   // In unknown words, such as "could not go along with it", the network must be sure. "No report" refuses nothing.
   const words = free.flatMap((each) => outside(each, cuesIn(nothing(lexicon), folded, each), layout.text));
   const isGrounded = hasGrounds(outcome, words, segmented);
-  if (!isGrounded && isCarried) return 'adoption';
+  if (!isGrounded && isCarried) return 'agrees';
   // A profile has learned its organisation's own words.
   if (source === 'profile') return undefined;
   if (!isGrounded) return 'unproven';
