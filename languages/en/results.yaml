@@ -30,7 +30,8 @@ rulings:
       '<motion> <thus> [was|is] <thus> [declared|deemed] (lost|defeated|negatived|unsuccessful|voted down|not carried)',
       (<motion>|it|this) <thus> (did|does) not (carry|pass|prevail|succeed),
       '(it|this|vote) was <thus> [declared] (lost|defeated|negatived|not carried)',
-      '(put|vote|hands) [,] and [was] [declared] (lost|defeated|negatived)', declared (it|the <motion>) (lost|defeated)]
+      '(put|vote|hands) [,] and [was] [declared] (lost|defeated|negatived)', declared (it|the <motion>) (lost|defeated),
+      '(tied|tie vote) [,|-] (lost|defeated)']
   - withdrawn: [(retracted|withdraws) (his|her|their|the) <motion>,
       '<motion> [was] [then|later|subsequently] withdrawn', withdrew (his|her|their|the) <motion>]
   - casting-for: [

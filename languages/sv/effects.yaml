@@ -24,7 +24,8 @@ lookAlikes: [om att <grant>, (rätt|möjlighet|uppdrag|delegation|bemyndiga*) �
 lapsed: [tidsbrist, brist på tid, (inget|ingenting) att (rapportera|informera|meddela)]
 contrary: [(mot|emot|trots|i strid med|tvärtemot) … *förslag*]
 subordinates: []
-forwarding: [(överlämna*|skickas|skicka|översänd*|går|vidare|hänskjut*) … … till,
+forwarding: [(överlämna*|skickas|skicka|går|vidare|hänskjut*) … … till,
+  'översänd* … … för [slutligt] (beslut|godkännande|antagande|fastställande|avgörande)',
   (under förutsättning|med förbehåll) … … (godkänn*|beslut*),
   'för [slutligt] (beslut|godkännande|antagande|fastställande|avgörande) (i|av)',
   '(föreslår|föreslå|föreslås) [att] (*fullmäktige|kommunstyrelsen|regionstyrelsen)',

@@ -1,6 +1,7 @@
 // The candidates are written out here, so that nothing depends on the weights.
 import { describe, expect, it } from 'vitest';
 import { type Annotation, rejectOthers } from '#extractors/annotations/annotation.ts';
+import { decided } from '#extractors/annotations/outcome-table.ts';
 import { explainMeeting } from '#extractors/explain/explain.ts';
 import { quote } from '#extractors/explain/quote.ts';
 import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
@@ -41,6 +42,14 @@ const decisionLines = (text: string) =>
 describe('an explanation', () => {
   const [fence, paint] = ['The fence can wait.', 'A member asked about paint.'];
   const tagged = [rejectOthers('decision', 'tagger'), decision(fence, 'tagger')];
+
+  it('shows the chain from each proposal to its outcome', () => {
+    const point = { words: [at(paint)], number: 2, asks: 'refuse', reading: 'adopted', votes: ['pass'] } as const;
+    const row = decided({ ...at(fence), role: 'decision', source: 'tagger', confidence: 1 }, point);
+    expect(explained([rejectOthers('decision', 'tagger'), row])).toContain(
+      `outcomes\n  i2.d1  "${fence}"\n    2. "${paint}" asks to refuse; read as adopted, vote pass; so rejected by carriedRefusal\n`,
+    );
+  });
 
   it('names the file and lists the facts of the rules by role', () => {
     const text = explained([]);

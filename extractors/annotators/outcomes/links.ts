@@ -7,7 +7,7 @@ import { type Ask, type Proposal, passing } from '#extractors/annotations/propos
 import { factSpan, sharedLength } from '#extractors/annotations/spans.ts';
 import { spansOfPoints } from '#extractors/assemble/details/points.ts';
 import { referenceIn } from '#extractors/assemble/details/reference.ts';
-import { cuesIn, hasCue } from '#extractors/assemble/details/words.ts';
+import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
 import type { Draft } from '#extractors/assemble/draft.ts';
 import { askOf } from '#extractors/parse/asks/asks.ts';
 import { isOperative, outcomeIn } from '#extractors/parse/decisions/outcome.ts';
@@ -93,13 +93,15 @@ function askAt(point: Span, answer: Answer): Ask {
   const lead = layout.text.slice(list.start, first.start);
   const ask = askOf(sliceOf(layout.text, point), lexicon);
   if (ask === 'do' && lead.includes(':') && askOf(lead, lexicon) === 'refuse') return 'refuse';
-  return ask === 'refuse' || isLearned(answer) ? ask : 'do';
+  // Among other points, a delay or a referral is a step in the plan that is adopted.
+  const isOnMatter = ask === 'note' || answer.points.length === 1;
+  return ask === 'refuse' || (isLearned(answer) && isOnMatter) ? ask : 'do';
 }
 
 /** It has no matter of its own: "Indstillingen tiltrådt.", "Godkendt med bemærkning om …", unlike "Godkendt, at …". */
 export function onlyAnswers(clause: Span, draft: Draft): boolean {
   const { folded, lexicon } = draft.segmented;
-  if (referenceIn([clause], draft) !== null) return true;
+  if (hasCue(detailWords(lexicon).recommendations, folded, clause) || referenceIn([clause], draft) !== null) return true;
   const words = outcomeIn(draft.segmented, [clause])?.span;
   if (!words || wordCount(folded, clause.start, words.start) > 1) return false;
   const { details, general } = lexicon.language;

@@ -9,7 +9,7 @@ import { factSpan } from '#extractors/annotations/spans.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { partsIn } from '#extractors/parse/decisions/parts.ts';
 import { actOf } from '#extractors/parse/decisions/refusal.ts';
-import { isVerdict } from '#extractors/parse/verdicts/meaning.ts';
+import { isVerdict, listedClause } from '#extractors/parse/verdicts/meaning.ts';
 import { clausesIn, type PointVerdict, reading } from '#extractors/parse/verdicts/verdicts.ts';
 import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Answer } from './answers.ts';
@@ -65,7 +65,9 @@ function captionedMatters({ draft: { segmented }, text }: Answer): PointVerdict[
   const matters = captions.map(({ start, end }, i): PointVerdict => {
     const entry = trimmed(printed, { start, end: captions[i + 1]?.start ?? text.end });
     const clauses = clausesIn({ start: end, end: entry.end }, segmented);
-    return { ...entry, points: [], clauses, ...reading(clauses.slice(0, 1), segmented) };
+    // The model has seldom seen a verdict without its caption.
+    const first = clauses.slice(0, 1).map((each) => (isVerdict(each) ? each : listedClause(each, segmented)));
+    return { ...entry, points: [], clauses, ...reading(first, segmented) };
   });
   const meanings = new Set(matters.map(({ clause }) => clause?.meaning));
   return meanings.size > 1 && !meanings.has(undefined) ? matters : undefined;

@@ -12,6 +12,7 @@ import { offersOutcomes } from '#extractors/parse/decisions/refusal.ts';
 import { verdictsIn } from '#extractors/parse/verdicts/verdicts.ts';
 import { overlaps, sliceOf } from '#extractors/text/span.ts';
 import type { Decision, Item } from '#schemas/record.ts';
+import { ownAdvice } from './advice.ts';
 import { type Answer, answersOf } from './answers.ts';
 import { withConsentEntries } from './consent.ts';
 import { isLearned, pointLinks } from './links.ts';
@@ -30,6 +31,7 @@ export function withOutcomes(proposed: Annotated): Annotated {
   const added: Annotation[] = [];
   for (const item of draft.items) {
     const decisions = item.decisions.flatMap((each) => wordedDecision(each, item, draft, worded));
+    added.push(...ownAdvice(item, decisions, draft));
     for (const answer of answersOf(item, decisions, draft)) added.push(...answeredDecisions(answer, answered));
   }
   if (worded.size + answered.size + added.length === 0) return input;

@@ -8,6 +8,7 @@ import { barredBy } from '#extractors/annotations/regions.ts';
 import { factSpan, hull, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
 import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
 import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
+import { partsIn } from '#extractors/parse/decisions/parts.ts';
 import { actOf } from '#extractors/parse/decisions/refusal.ts';
 import { isVerdict } from '#extractors/parse/verdicts/meaning.ts';
 import { referencesIn } from '#extractors/parse/verdicts/references.ts';
@@ -33,7 +34,7 @@ export function wholeRows(verdict: PointVerdict, answer: Answer): readonly Decis
   const isAgreed = host !== undefined && agrees(host, verdict, outcomeOf(said).outcome, answer);
   const read = isAgreed && passing.has(said.reading) && passing.has(host.outcome) ? host.outcome : undefined;
   const answers = onlyAnswers(clause, draft);
-  const hasPoints = answers && points.length > 0 && !followsOther(clause, answer);
+  const hasPoints = answers && points.length > 0 && !followsOther(clause, answer) && !hasOwnPoints(clause, answer);
   const all = proposalsOf(points, clause, read ? { reading: read } : said, answer);
   const isDivided = outcomesOf({ verdict, proposals: all }).size > 1;
   const proposals = isDivided && !hasPoints ? [said] : all;
@@ -47,7 +48,9 @@ export function wholeRows(verdict: PointVerdict, answer: Answer): readonly Decis
   const isQuoted = hasPoints && (passing.has(said.reading) || said.reading === 'rejected');
   if (host && (isRight || !isSure)) {
     const isUnsure = passing.has(host.outcome) && clause.mayRefuse;
-    const isBare = item.decisions.some((each) => overlaps(factSpan(each), host) && !each.operative);
+    const quoted = item.decisions.find((each) => overlaps(factSpan(each), host))?.operative?.map(factSpan) ?? [];
+    // A second lead-in may have cut the list in two.
+    const isBare = quoted.every((each) => sharedLength([each], recommendation) === 0 && sharedLength([each], points) > 0);
     const lacks = isBare && isQuoted && groupOf(host.outcome) === groupOf(outcome);
     const checked = found.map((each): DecisionAnnotation => {
       if (each !== host)
@@ -81,6 +84,11 @@ function doubted({ clause }: PointVerdict, { found }: Answer): DecisionAnnotatio
   return found.some(isGuessed)
     ? found.map((each) => (isGuessed(each) ? { ...each, doubtful: true } : each))
     : undefined;
+}
+
+/** The decision prints a revised recommendation, and agrees to that. */
+function hasOwnPoints({ end }: Span, { text, draft }: Answer): boolean {
+  return partsIn(draft.segmented, [{ start: text.start, end }]).length > 1;
 }
 
 /** "Godkendt som anbefalet af Økonomiudvalget", where that committee did not pass the recommendation. */

@@ -72,13 +72,13 @@ function ownParagraphs(section: Span, place: ItemPlace): Span[] {
 }
 
 /** The points of a recommendation in one or more sections. Those whose numbers are lost are its paragraphs after the lead-in. */
-export function answerablePoints(sections: readonly Span[], place: ItemPlace): Span[] {
+export function answerablePoints(sections: readonly Span[], answer: Span, place: ItemPlace): Span[] {
   const { text } = place.segmented.layout;
   const [first, second] = sections;
   if (!first) return [];
   const whole = second && pointSpans(hull([first, second]), place);
   const own = pointSpans(first, place);
-  const points = whole && whole.length > own.length ? whole : own;
+  const points = !whole ? own : whole.length > own.length ? whole : [...own, ...pointSpans(second, place)];
   const [only] = points;
   if (!only || points.length > 1) return points;
   // "… indstiller, 1) at planen godkendes, og 2) at vejen lukkes."
@@ -88,6 +88,9 @@ export function answerablePoints(sections: readonly Span[], place: ItemPlace): S
   if (marks.length > 1) return outside({ ...only, start: hull(marks).start }, marks, text);
   const paragraphs = paragraphsOf(place, only).filter((each) => wordsIn(place, each) > 1);
   const lead = paragraphs.findIndex(({ start, end }) => /(?:[:,;]|[,:] \p{L}{2,4})$/u.test(text.slice(start, end)));
+  // A lead-in may lack its comma, if the decision then answers as many points as there are paragraphs.
+  const labels = referencesIn(answer, place.segmented).filter(({ form }) => form === 'label');
+  if (labels.length > 1 && labels.length === paragraphs.length - 1) return paragraphs.slice(1);
   const listed = paragraphs.slice(lead === 0 ? 1 : 0);
   // After the only "that", further paragraphs go on with that point.
   if (listed[0] && opensWithThat(listed[0], place)) return points;

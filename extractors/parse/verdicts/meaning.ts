@@ -31,6 +31,8 @@ const ofMatter = [
 ] as const;
 /** Below this chance, a sentence is taken for a remark. */
 const minChance = 0.5;
+/** From this chance, a clause is not read again without its remark. */
+const minCertain = 0.9;
 /** From this chance of a refusal, an adoption is uncertain. */
 const minRefusal = 0.15;
 /** The chance that is assumed for a meaning from the word lists. */
@@ -44,9 +46,21 @@ export function isVerdict(clause: Clause): clause is Clause & { readonly meaning
   return clause.chance >= minChance && !['none', 'motion-lost', 'amendment-carried'].includes(clause.meaning);
 }
 
+/** Where a remark has left the model unsure, the words before it decide: "~Anbefales~ med bemærkning om, at … ikke godkendes." */
 export function clauseAt({ start, end }: Span, segmented: Segmented): Clause {
-  const { layout, folded, lexicon } = segmented;
+  const { folded, lexicon } = segmented;
   if (!learned.includes(lexicon.language.code)) return listedClause({ start, end }, segmented);
+  const whole = learnedClause({ start, end }, segmented);
+  if (whole.chance >= minCertain) return whole;
+  const words = folded.slice(start, end).matchAll(/(?<= )\p{L}{1,20}/gu);
+  const remark = words.find(([word]) => lexicon.language.details.remarks.includes(word));
+  const main = remark && learnedClause({ start, end: start + remark.index - 1 }, segmented);
+  const isPlain = main && main.chance >= minCertain && main.meaning === 'recommended';
+  return isPlain && !refusals.includes(whole.meaning) ? { ...main, end, mayRefuse: whole.mayRefuse } : whole;
+}
+
+function learnedClause({ start, end }: Span, segmented: Segmented): Clause {
+  const { layout, folded, lexicon } = segmented;
   const chances = chancesOf(verdictFeatures(sliceOf(layout.text, { start, end }), lexicon), weights);
   // Only a clause that names a proposal can settle one.
   const namesNone = !hasPhrase(proposalWords(lexicon), sliceOf(folded, { start, end }));

@@ -30,8 +30,8 @@ export interface PointVerdict extends Span {
   readonly lostMotions: readonly Span[];
 }
 
-/** From this chance, a later sentence puts off what was discussed. */
-const minPutOff = 0.8;
+/** From this chance, a later sentence puts off what was discussed, and a recommendation is the meeting's own. */
+const minFirm = 0.8;
 /** Words of a verdict that names the recommendation, and no matter of its own. */
 const maxWholeWords = 6;
 
@@ -254,10 +254,12 @@ export function reading(
     .filter(isVerdict);
   // What follows an open proposal is its wording, up to the last verdict.
   const [first, next] = open && verdicts.every(({ start }) => start > open.start) ? verdicts.slice(-1) : verdicts;
+  // "The Liberals recommend Ek. … Ek is appointed."
+  const isOutdone = first?.meaning === 'recommended' && first.chance < minFirm && next?.meaning === 'adopted';
   const isPutOff =
     first?.meaning === 'noted' &&
     (next?.meaning === 'postponed' || next?.meaning === 'referred') &&
-    next.chance >= minPutOff;
+    next.chance >= minFirm;
   const lostMotions = motions.filter(({ isLost }) => isLost).map((each) => hull([each]));
   // Where nobody has moved anything, "Forslaget faldt." is about the matter itself.
   const [only] =
@@ -269,5 +271,5 @@ export function reading(
       clause: { ...only, meaning: outcomeIn(segmented, [only])?.outcome === 'withdrawn' ? 'withdrawn' : 'rejected' },
       lostMotions: [],
     };
-  return { clause: isPutOff ? next : first, lostMotions };
+  return { clause: isPutOff || isOutdone ? next : first, lostMotions };
 }

@@ -42,7 +42,10 @@ export function announcedText(search: Search): Span[] {
 /** "As recommended by the finance committee", if that committee has worded its advice itself. */
 export function earlierRecommendation(search: Search): Span[] {
   const { earlier, section } = search;
-  if (!earlier || referenceIn([earlier], search) !== null) return [];
+  // A lost amendment may follow the sentence that only agrees.
+  const texts = earlier ? [earlier, ...sentencesOf(search, [earlier]).slice(0, 1)] : [];
+  const [whole, first] = texts.map((each) => referenceIn([each], search));
+  if (!earlier || whole !== null || (section && first)) return [];
   return section && answersPoints(earlier, pointsOf(section.body, search), search) ? [] : [earlier];
 }
 

@@ -1,0 +1,123 @@
+// Each proposal gets its outcome from what it asks and from its verdict, before any are joined.
+import { expect, it } from 'vitest';
+import { anchorEdits } from '#pipeline/jobs/review/corrections/changes.ts';
+import { extractPages, segmentPages } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { Edit } from '#schemas/edits/correction.ts';
+import type { Decision } from '#schemas/record.ts';
+import type { Code } from '../extractors/lexicons.ts';
+import { itemMinutes } from './item-minutes.ts';
+
+const points = {
+  note: 'at status for puljen tages til efterretning',
+  refuse: 'at der gives afslag på ansøgningen om en udflugt',
+  grant: 'at der bevilges 21.000 kr. til nye borde i Roklubben',
+  delay: 'at sagen udsættes til næste møde',
+} as const;
+type Point = keyof typeof points;
+
+function minutesOf(asked: readonly Point[], verdict: string) {
+  const list = asked.map((each, i) => `${i + 1}. ${points[each]}`);
+  const text = ['!Indstilling', 'Forvaltningen indstiller,', ...list, '!Beslutning', verdict].join('\n');
+  return itemMinutes('da', text, { metBy: 'Byrådet' });
+}
+
+async function decisionsIn(...given: Parameters<typeof extractPages>): Promise<Decision[]> {
+  return (await extractPages(...given)).record.items[1]?.decisions ?? [];
+}
+
+function summaryOf({ outcome, operative = [] }: Decision): string {
+  const own = Object.entries(points).filter(([, words]) => operative.some(({ text }) => text.includes(words)));
+  return [outcome, ...own.map(([name]) => name)].join(' ');
+}
+
+const all: Point[] = ['note', 'refuse', 'grant'];
+
+it.each<[Point[], string, string]>([
+  [all, 'Godkendt.', 'noted note, rejected refuse, adopted grant'],
+  [all, 'Ad 1) Taget til efterretning\nAd 2-3) Godkendes', 'noted note, rejected refuse, adopted grant'],
+  [all, 'Anbefales.', 'recommended note grant, rejected refuse'],
+  [['grant', 'refuse'], 'Tiltrådt.', 'adopted grant, rejected refuse'],
+  [['note', 'grant'], '1. Status blev taget til efterretning.\n2. Godkendt.', 'noted note, adopted grant'],
+  [['grant', 'refuse'], 'Ad 1. Godkendt.\nAd 2. Ikke godkendt.', 'adopted grant, unknown refuse'],
+  [['grant', 'refuse'], 'Ad 1. Godkendt.\nAd 2. Ansøgningen afslås.', 'adopted grant, rejected refuse'],
+  [['delay'], 'Godkendt.', 'postponed delay'],
+  [['grant', 'delay'], 'Godkendt.', 'adopted grant delay'],
+  [['note', 'grant'], 'Ad 1. Godkendt.\nAd 2. Byrådet ønsker at udskyde købet.', 'noted note, postponed grant'],
+  [['note', 'grant'], 'Ad 1. Godkendt.\nAd 2. Det tidligere afslag står ved magt.', 'noted note, rejected grant'],
+])('%j with "%s" gives %s', async (asked, verdict, expected) => {
+  expect((await decisionsIn(minutesOf(asked, verdict))).map(summaryOf).join(', ')).toBe(expected);
+});
+
+it('gives a grant beside a refusal its sum, and both rows the vote on their verdict', async () => {
+  const decisions = await decisionsIn(minutesOf(['refuse', 'grant'], 'Godkendt.\nFor stemte 3. Imod stemte 1.'));
+  expect(decisions.map(({ amounts, votes }) => [amounts.map(({ value }) => value), votes])).toEqual([
+    [[], ['i2.v1']],
+    [[21_000], ['i2.v1']],
+  ]);
+});
+
+it('keeps the numbers of the points that a row joins', async () => {
+  const [row] = await decisionsIn(minutesOf(['grant', 'refuse', 'note'], 'Ad 1 og 3. Anbefales.\nAd 2. Udsat.'));
+  expect(row?.operative?.map(({ text }) => text)).toEqual([`1. ${points.grant}`, `3. ${points.note}`]);
+});
+
+it.each<[Edit, string[]]>([
+  [{ op: 'set', fact: 'i2.d2', values: { outcome: 'postponed' } }, ['rejected refuse', 'postponed grant']],
+  [{ op: 'delete', fact: 'i2.d1' }, ['adopted grant']],
+  [{ op: 'review' }, ['rejected refuse', 'adopted grant']],
+])('leaves the other row of a verdict alone: %j', async (edit, expected) => {
+  const pages = minutesOf(['refuse', 'grant'], 'Godkendt.');
+  const [{ record }, { layout }] = [await extractPages(pages), await segmentPages(pages)];
+  const changes = anchorEdits({ record, layout }, [edit], null);
+  const data = { formatVersion: '1.0.0', author: 'Zelda', time: '2024-04-01T10:00:00Z', changes };
+  const inputs = [{ number: 1, kind: 'correction', at: null, data } as const];
+  expect((await decisionsIn(pages, undefined, undefined, undefined, inputs)).map(summaryOf)).toEqual(expected);
+});
+
+it.each<[Code, string, string[]]>([
+  [
+    'en',
+    '!Recommendation\n1. That the grant to the choir be refused.\n2. That £900 be granted to the rowing club.\n!Decision\nApproved as recommended.',
+    ['rejected', 'adopted'],
+  ],
+  [
+    'de',
+    'Der Bauausschuss empfiehlt, den Antrag abzulehnen.\n!Beschluss:\nDer Gemeinderat folgt der Beschlussempfehlung des Bauausschusses.',
+    ['rejected'],
+  ],
+  [
+    'sv',
+    '!Beslut\nStyrelsen beslutar:\n1. Internbudgeten för 2025 antas.\n2. Beslutet översänds till kommunstyrelsen.',
+    ['adopted'],
+  ],
+  [
+    'da',
+    '!Beslutning\nRoklubben - ansøgningen imødekommes.\nElmeby Kor - ansøgningen imødekommes ikke.\nSkakklubben - ansøgningen imødekommes.',
+    ['adopted', 'rejected', 'adopted'],
+  ],
+  ['da', '!Beslutning\nTaget til efterretning med disse bemærkninger: Skolen høres om planen.', ['noted']],
+  ['da', '!Indstilling\nForvaltningen indstiller, at planen godkendes.\n!Beslutning\nIndstillingen anbefales.', ['recommended']],
+  ['sv', '!Beslut\nRapporten godkänns och översänds till kommunstyrelsen.', ['adopted']],
+  ['en', 'Ek moved that the boat be sold.\nFor: 2. Against: 2.\n!Tied, Defeated', ['rejected']],
+])('%s: %s', async (code, text, expected) => {
+  expect((await decisionsIn(itemMinutes(code, text))).map(({ outcome }) => outcome)).toEqual(expected);
+});
+
+it('takes a body’s own proposal to a higher one for a decision, beside a minor one', async () => {
+  const text = [
+    ...['!TEKNISKA NÄMNDENS BESLUTSFÖRSLAG TILL KOMMUNFULLMÄKTIGE', 'Hamnavgiften höjs med 12 % från den 1 januari.'],
+    ...['!TEKNISKA NÄMNDENS BESLUT', 'Uppdra åt hamnchefen att informera båtägarna.'],
+  ];
+  const decisions = await decisionsIn(itemMinutes('sv', text.join('\n'), { metBy: 'Tekniska nämnden' }));
+  expect(decisions.map(({ outcome }) => outcome)).toEqual(['recommended', 'adopted']);
+});
+
+it('does not show advice that a member’s proposal has beaten as what was adopted', async () => {
+  const text = [
+    ...['!Rådmannens innstilling:', 'Åsen skole legges ned fra høsten 2025.'],
+    ...['!Behandling:', 'Bo Ek fremmet følgende forslag:', 'Åsen skole opprettholdes.'],
+    ...['!Vedtak:', 'Åsen skole opprettholdes.'],
+  ];
+  const decisions = await decisionsIn(itemMinutes('no', text.join('\n')));
+  expect(decisions.map(({ outcome, operative }) => [outcome, operative])).toEqual([['adopted', undefined]]);
+});
