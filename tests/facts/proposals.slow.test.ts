@@ -96,7 +96,11 @@ it.each<[Code, string, string[]]>([
     ['adopted', 'rejected', 'adopted'],
   ],
   ['da', '!Beslutning\nTaget til efterretning med disse bemærkninger: Skolen høres om planen.', ['noted']],
-  ['da', '!Indstilling\nForvaltningen indstiller, at planen godkendes.\n!Beslutning\nIndstillingen anbefales.', ['recommended']],
+  [
+    'da',
+    '!Indstilling\nForvaltningen indstiller, at planen godkendes.\n!Beslutning\nIndstillingen anbefales.',
+    ['recommended'],
+  ],
   ['sv', '!Beslut\nRapporten godkänns och översänds till kommunstyrelsen.', ['adopted']],
   ['en', 'Ek moved that the boat be sold.\nFor: 2. Against: 2.\n!Tied, Defeated', ['rejected']],
 ])('%s: %s', async (code, text, expected) => {

@@ -101,7 +101,8 @@ function askAt(point: Span, answer: Answer): Ask {
 /** It has no matter of its own: "Indstillingen tiltrådt.", "Godkendt med bemærkning om …", unlike "Godkendt, at …". */
 export function onlyAnswers(clause: Span, draft: Draft): boolean {
   const { folded, lexicon } = draft.segmented;
-  if (hasCue(detailWords(lexicon).recommendations, folded, clause) || referenceIn([clause], draft) !== null) return true;
+  if (hasCue(detailWords(lexicon).recommendations, folded, clause) || referenceIn([clause], draft) !== null)
+    return true;
   const words = outcomeIn(draft.segmented, [clause])?.span;
   if (!words || wordCount(folded, clause.start, words.start) > 1) return false;
   const { details, general } = lexicon.language;

@@ -50,7 +50,9 @@ export function wholeRows(verdict: PointVerdict, answer: Answer): readonly Decis
     const isUnsure = passing.has(host.outcome) && clause.mayRefuse;
     const quoted = item.decisions.find((each) => overlaps(factSpan(each), host))?.operative?.map(factSpan) ?? [];
     // A second lead-in may have cut the list in two.
-    const isBare = quoted.every((each) => sharedLength([each], recommendation) === 0 && sharedLength([each], points) > 0);
+    const isBare = quoted.every(
+      (each) => sharedLength([each], recommendation) === 0 && sharedLength([each], points) > 0,
+    );
     const lacks = isBare && isQuoted && groupOf(host.outcome) === groupOf(outcome);
     const checked = found.map((each): DecisionAnnotation => {
       if (each !== host)
