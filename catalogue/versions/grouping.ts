@@ -2,7 +2,7 @@
 
 import { arePartsOfOne, areTwoSittings, supersedes, type Version } from './comparison.ts';
 import { inReadingOrder } from './extracts.ts';
-import { isOwnSitting, judge, type Verdict } from './judge.ts';
+import { isOwnSitting, judge, type VersionMatch } from './judge.ts';
 import { orderOf, unorderedReason } from './order.ts';
 import type { Said } from './replacing.ts';
 
@@ -25,7 +25,7 @@ export function soleLink(id: string, isPaper: boolean): VersionLink {
 }
 
 /** How a document repeats one that counts. */
-type Repetition = Verdict & { readonly preferred: Version };
+type Repetition = VersionMatch & { readonly preferred: Version };
 
 const declaredCopy = 'a user says that it is a copy';
 

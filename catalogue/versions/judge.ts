@@ -17,7 +17,7 @@ import {
 import { matchExtract } from './extracts.ts';
 import { byLabels } from './order.ts';
 
-export interface Verdict {
+export interface VersionMatch {
   /** Why only one of the two counts. Without a reason both do, and protect each other. */
   readonly reason: string | null;
   /** Of an extract: the same item in the whole minutes. */
@@ -26,15 +26,15 @@ export interface Verdict {
 
 export const replacedReason = 'a later file has replaced it';
 
-const successor: Verdict = { reason: replacedReason, item: null };
+const successor: VersionMatch = { reason: replacedReason, item: null };
 /** The check-up asks. */
-const doubt: Verdict = { reason: null, item: null };
+const doubt: VersionMatch = { reason: null, item: null };
 
 /** Why two documents are compared: for how they arrived, because they have one day, or because neither has any. */
 export type Occasion = Candidate | 'same day' | 'no day';
 
 /** Null if they are two meetings. `preferred` is the later arrival of a candidate, and otherwise the first in order. */
-export function judge(preferred: Version, other: Version, occasion: Occasion): Verdict | null {
+export function judge(preferred: Version, other: Version, occasion: Occasion): VersionMatch | null {
   const { sign, later } = typeof occasion === 'string' ? {} : occasion;
   if (sign === 'pages') return successor;
   const hasOnePlace = sign === 'place' && !later?.isUpload;
@@ -64,7 +64,7 @@ function areOfTwoBodies(one: Version, other: Version): boolean {
 const decidesOn = ({ content }: Version, words: ReadonlySet<number>): boolean =>
   content().headings.some(({ business }) => !business().decided.isDisjointFrom(words));
 
-function byText(preferred: Version, other: Version, isDated: boolean): Verdict | null {
+function byText(preferred: Version, other: Version, isDated: boolean): VersionMatch | null {
   // A committee's extract is in its council's minutes too, so one that names another body stays with that.
   const isOfBody = preferred.body === other.body || (other.isUnnamed && mayBeOneBody(preferred, other));
   const isOfMinutes = isDated && isOfBody && !preferred.isPaper && !preferred.isExtract() && other.isExtract();
@@ -88,7 +88,7 @@ export function isOwnSitting(main: Version, extract: Version): boolean {
 }
 
 /** They print one day and one body, although a person has given one of them another. */
-function byPrint(later: Version, earlier: Version): Verdict | null {
+function byPrint(later: Version, earlier: Version): VersionMatch | null {
   if (later.isPaper || earlier.isPaper || later.isExtract() !== earlier.isExtract()) return null;
   const [one, other] = [withoutDates(later), withoutDates(earlier)];
   const hasOneName = one.names.some((name) => other.names.includes(name));
@@ -96,7 +96,7 @@ function byPrint(later: Version, earlier: Version): Verdict | null {
   return (supersedes(one, printed, true) ?? supersedes(printed, one, true)) ? successor : null;
 }
 
-function byArrival(candidate: Candidate, earlier: Version, later: Version): Verdict | null {
+function byArrival(candidate: Candidate, earlier: Version, later: Version): VersionMatch | null {
   if (earlier.isPaper !== later.isPaper && !isMisreadAgain(candidate, earlier, later)) return null;
   const [before, now] = [earlier.content(), later.content()];
   if (hasOtherItems(before, now) && hasOtherItems(now, before)) return null;
@@ -150,7 +150,7 @@ function isSimilar(earlier: Version, later: Version): boolean {
   );
 }
 
-function onSameDay({ later: { isUpload } }: Candidate, earlier: Version, later: Version): Verdict | null {
+function onSameDay({ later: { isUpload } }: Candidate, earlier: Version, later: Version): VersionMatch | null {
   // An extract may come under the name that all uploads have.
   if (isUpload && later.isExtract() && earlier.content().headings.length > 2) return null;
   if (supersedes(later, earlier, true) ?? supersedes(earlier, later, true)) return successor;
@@ -161,7 +161,7 @@ function onSameDay({ later: { isUpload } }: Candidate, earlier: Version, later: 
 }
 
 /** Also if either has no date. */
-function onOtherDay(candidate: Candidate, earlier: Version, later: Version): Verdict | null {
+function onOtherDay(candidate: Candidate, earlier: Version, later: Version): VersionMatch | null {
   const { sign, earlier: from, later: to } = candidate;
   const isAnnounced = to.date !== null && earlier.closing.nextMeeting === to.date;
   if ((from.date !== null && later.header.previousMeeting === from.date) || !isSimilar(earlier, later)) return null;
@@ -184,7 +184,7 @@ function onOtherDay(candidate: Candidate, earlier: Version, later: Version): Ver
 }
 
 /** Their dates speak for two meetings, so only the same business makes them one. A matter may return word for word. */
-function byBusiness({ earlier: from, later: to }: Candidate, earlier: Version, later: Version): Verdict | null {
+function byBusiness({ earlier: from, later: to }: Candidate, earlier: Version, later: Version): VersionMatch | null {
   if (later.isPaper || later.isExtract() || !isOneBody(earlier, later)) return null;
   const { ofShorter, ofLonger, business } = overlapOf(earlier, later);
   if (ofLonger < rules.sameText) return null;

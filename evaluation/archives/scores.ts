@@ -9,11 +9,11 @@ export type Measure = (typeof measures)[number];
 
 /** A `wrong` fact is both false and missed. A `half` one is incomplete, and says so. */
 export const verdicts = ['right', 'false', 'missed', 'wrong', 'half'] as const;
-export type Verdict = (typeof verdicts)[number];
+export type FactScore = (typeof verdicts)[number];
 
 export interface Judged {
   readonly measure: Measure;
-  readonly verdict: Verdict;
+  readonly verdict: FactScore;
 }
 
 export interface Finding extends Judged {
@@ -23,11 +23,11 @@ export interface Finding extends Judged {
   readonly detail: string;
 }
 
-export function finding(measure: Measure, verdict: Verdict, fact: string | number, ...details: string[]): Finding {
+export function finding(measure: Measure, verdict: FactScore, fact: string | number, ...details: string[]): Finding {
   return { measure, verdict, fact: String(fact), detail: details.filter(Boolean).join(' | ') };
 }
 
-export type Counts = Readonly<Record<Verdict | 'total', number>>;
+export type Counts = Readonly<Record<FactScore | 'total', number>>;
 
 export function countsOf(findings: readonly Judged[], measure: Measure): Counts {
   const counts = { right: 0, false: 0, missed: 0, wrong: 0, half: 0, total: 0 };

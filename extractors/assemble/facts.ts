@@ -27,7 +27,7 @@ import type { Segmented } from '../outline/model.ts';
 import type { FactContext } from '../parse/context.ts';
 import type { Span } from '../text/span.ts';
 import type { Agreement } from './agreement.ts';
-import type { Verdict } from './details/amounts/verdicts.ts';
+import type { SumVerdict } from './details/amounts/verdicts.ts';
 import type { RecordFact } from './record-facts.ts';
 import type { SecondaryChange } from './secondary-facts.ts';
 
@@ -109,7 +109,7 @@ export interface AppliedCorrections extends Pick<Review, 'status' | 'unanchored'
     under?: number | null | undefined;
   })[];
   readonly secondary: readonly SecondaryChange[];
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly SumVerdict[];
   /** The facts before any correction. */
   readonly uncorrected: MinutesFacts;
   readonly access: readonly AccessChange[];

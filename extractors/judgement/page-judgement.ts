@@ -20,7 +20,7 @@ export interface PageJudgement {
   readonly regions: readonly Box[];
 }
 
-type Verdict = Omit<PageJudgement, 'page'>;
+type LayerJudgement = Omit<PageJudgement, 'page'>;
 
 /** Judges one page. `lexicon` is its language, or else the document's, or null. It bears only on the layer of a scan. */
 export function judgePage(page: PageModel, lexicon: Lexicon | null): PageJudgement {
@@ -32,7 +32,7 @@ export function isMostlySound(judgement: PageJudgement | undefined): boolean {
   return judgement?.layer === 'true' || (judgement?.layer === 'partial' && judgement.reason === 'broken-letters');
 }
 
-function verdictOn(page: PageModel, lexicon: Lexicon | null): Verdict {
+function verdictOn(page: PageModel, lexicon: Lexicon | null): LayerJudgement {
   if (page.failed !== null) return { layer: 'absent', trust: 0, reason: 'failed', regions: [] };
   if (page.layerFinding === 'typed-copy') return { layer: 'true', trust: 1, reason: 'typed-copy', regions: [] };
   // It may be short or oddly spelt, and OCR would not improve it.
@@ -72,7 +72,7 @@ function hundredths(share: number): number {
   return Math.round(Math.max(0, Math.min(1, share)) * 100) / 100;
 }
 
-function withoutWords(page: PageModel, pictures: Pictured): Verdict {
+function withoutWords(page: PageModel, pictures: Pictured): LayerJudgement {
   const absent = { layer: 'absent', trust: 0 } as const;
   if (pictures.share >= t.onlyPicture) return { ...absent, reason: 'no-text', regions: [whole(page)] };
   if (outlinedShapes(page) >= t.outlineShapes) return { ...absent, reason: 'outlines', regions: [whole(page)] };
@@ -88,7 +88,7 @@ function unreadInk(
   page: PageModel,
   words: readonly Word[],
   pictures: Pictured,
-): Pick<Verdict, 'reason' | 'regions'> | null {
+): Pick<LayerJudgement, 'reason' | 'regions'> | null {
   const upright = words.filter(({ turned }) => !turned);
   const own = pictures.share >= t.shrunkScan ? upright.filter(({ box }) => isInBody(box, page)) : upright;
   if (own.length < t.stampWords && pictures.share >= t.mainPicture && pictures.box !== null) {
@@ -126,7 +126,7 @@ function damageOf(page: PageModel, words: readonly Word[], { unlikely }: Letteri
   return Math.min(1, Math.max(broken, t.lettersPerWord * twinShare(page, words)));
 }
 
-function verdictOnLayer(page: PageModel, layer: readonly Word[], wording: Wording): Verdict {
+function verdictOnLayer(page: PageModel, layer: readonly Word[], wording: Wording): LayerJudgement {
   // A transcription may be short or oddly spelt, and OCR would not improve it.
   if (page.hasTypedCopy && page.textTrust >= t.knownShare)
     return { layer: 'true', trust: hundredths(t.hiddenTrust * page.textTrust), reason: 'hidden-layer', regions: [] };

@@ -31,7 +31,7 @@ import {
 import { type Change, LatestChange } from './latest-change.tsx';
 import { messages } from './messages.ts';
 import { mayOverlap } from './overlap.ts';
-import { type Partner, savePayee, saveValue, saveVerdict, type Verdict } from './save-verdict.ts';
+import { type Partner, type SumChoice, savePayee, saveValue, saveVerdict } from './save-verdict.ts';
 
 interface AmountListProps extends SpendingYears {
   readonly filters: Readonly<Record<'body' | 'year' | 'currency' | 'status' | 'topic', string>>;
@@ -136,7 +136,7 @@ function DecisionCard({ amounts, status, onSaved }: DecisionCardProps): ReactNod
   const overlaps = status !== 'counted' && mayOverlap(amounts);
   const row = (chosen: readonly ListedAmount[], description: ReactNode): ReactNode => {
     const labels = chosen.length > 1 ? t.all : t;
-    const button = (label: string, verdict: Verdict, partner?: Partner): ReactNode => (
+    const button = (label: string, verdict: SumChoice, partner?: Partner): ReactNode => (
       <Button small disabled={isPending} onClick={() => mutate([chosen, verdict, partner])}>
         {label}
       </Button>

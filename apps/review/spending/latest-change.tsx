@@ -8,10 +8,10 @@ import { useMessages } from '../frame/language.tsx';
 import { links, withQuery } from '../frame/links.ts';
 import { Button } from '../ui/button.tsx';
 import { messages } from './messages.ts';
-import { type Saved, undoSum, type Verdict } from './save-verdict.ts';
+import { type Saved, type SumChoice, undoSum } from './save-verdict.ts';
 
 export interface Change {
-  readonly action: Verdict | 'payee';
+  readonly action: SumChoice | 'payee';
   readonly saved: Saved;
   readonly payee?: string | null;
   readonly currency?: string | null;

@@ -5,7 +5,7 @@ import type { CorrectionState, Edit } from '#schemas/edits/correction.ts';
 import { saveEdits } from '../document/editing/reread.ts';
 import { ApiError, api, inTurn } from '../frame/api.ts';
 
-export type Verdict = 'count' | 'leave-out';
+export type SumChoice = 'count' | 'leave-out';
 export type Saved = readonly CorrectionState[];
 
 const stateOf = (document: string): Promise<CorrectionState> => api(`/v1/documents/${document}/corrections`);
@@ -13,7 +13,7 @@ const stateOf = (document: string): Promise<CorrectionState> => api(`/v1/documen
 /** An amount that counts instead of the others, and that is to count as well. */
 export type Partner = Pick<ListedAmount, 'document' | 'decision' | 'position' | 'value'>;
 
-export const saveVerdict = (listed: readonly Partner[], op: Verdict, partner?: Partner): Promise<Saved> =>
+export const saveVerdict = (listed: readonly Partner[], op: SumChoice, partner?: Partner): Promise<Saved> =>
   saveEach(partner ? [partner, ...listed] : listed, (amount) => ({ op, amount }));
 
 export const savePayee = (listed: Partner, payee: string | null): Promise<Saved> =>
@@ -35,7 +35,7 @@ function saveEach(listed: readonly Partner[], editOf: (id: string) => Edit): Pro
 
 type Sum = Pick<SumToCheck, 'amount' | 'document' | 'start' | 'end'>;
 
-const saveSelected = async ({ document, start, end }: Sum, edit: { op: Verdict; value?: number }): Promise<Saved> => [
+const saveSelected = async ({ document, start, end }: Sum, edit: { op: SumChoice; value?: number }): Promise<Saved> => [
   await saveEdits(await stateOf(document), [{ ...edit, selection: { start: start ?? 0, end: end ?? 0 } }]),
 ];
 

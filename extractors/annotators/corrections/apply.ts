@@ -3,7 +3,7 @@
 import { lastHeadingAt } from '#extractors/annotations/spans.ts';
 import { assemble } from '#extractors/assemble/assemble.ts';
 import { isAt } from '#extractors/assemble/details/amounts/places.ts';
-import { latestVerdicts, sumsAt, type Verdict } from '#extractors/assemble/details/amounts/verdicts.ts';
+import { latestVerdicts, type SumVerdict, sumsAt } from '#extractors/assemble/details/amounts/verdicts.ts';
 import type { Annotated, Draft } from '#extractors/assemble/draft.ts';
 import { issueOf } from '#extractors/assemble/issues.ts';
 import { secondaryFactOf, withSecondaryChange } from '#extractors/assemble/secondary-facts.ts';
@@ -93,7 +93,7 @@ function withBatch(before: Draft, batch: Batch): Draft {
 }
 
 /** Its place holds no sum any more, or belongs to no item. */
-function hasLostSum({ passages: [first] }: Verdict, { segmented, items }: Draft): boolean {
+function hasLostSum({ passages: [first] }: SumVerdict, { segmented, items }: Draft): boolean {
   if (!first) return false;
   const listed = items.flatMap(({ decisions }) => decisions.flatMap(({ amounts }) => amounts));
   if (listed.some((amount) => isAt(amount, [first]))) return false;

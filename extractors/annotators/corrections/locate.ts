@@ -4,7 +4,7 @@ import { resolveAnchor } from '#extractors/annotations/anchor.ts';
 import { type MeetingField, meetingFields } from '#extractors/annotations/annotation.ts';
 import { resolveInMeeting } from '#extractors/annotations/clipping.ts';
 import { hull } from '#extractors/annotations/spans.ts';
-import type { Verdict } from '#extractors/assemble/details/amounts/verdicts.ts';
+import type { SumVerdict } from '#extractors/assemble/details/amounts/verdicts.ts';
 import type { AccessChange, Dismissal } from '#extractors/assemble/facts.ts';
 import { isSecondaryField, type SecondaryChange } from '#extractors/assemble/secondary-facts.ts';
 import { changedValues } from '#extractors/assemble/typed-values.ts';
@@ -26,7 +26,7 @@ export interface Located {
   readonly batches: Batch[];
   /** Each with the number of its correction, and as it is stored. */
   readonly secondary: (SecondaryChange & Located['lost'][number])[];
-  readonly verdicts: (Verdict & Located['lost'][number])[];
+  readonly verdicts: (SumVerdict & Located['lost'][number])[];
   readonly access: AccessChange[];
   readonly dismissals: Dismissal[];
   /** What each review covers. It is not the meeting's own if it began in an earlier one. */

@@ -15,7 +15,7 @@ import type { Reading } from './amounts/owners.ts';
 import { isAt, isLeftOutside } from './amounts/places.ts';
 import { separateTables } from './amounts/separate-tables.ts';
 import type { Sum } from './amounts/states.ts';
-import { type Verdict, verdictsOn, withUnlistedSums, withVerdicts } from './amounts/verdicts.ts';
+import { type SumVerdict, verdictsOn, withUnlistedSums, withVerdicts } from './amounts/verdicts.ts';
 import { dissentOf } from './dissent.ts';
 import { electedOf } from './elected.ts';
 import { operativeOf } from './operative/operative.ts';
@@ -122,7 +122,11 @@ interface ListedAmounts {
   readonly leftOut: Amount[];
 }
 
-function listedAmounts(reading: TypedReading, found: readonly Amount[], verdicts: readonly Verdict[]): ListedAmounts {
+function listedAmounts(
+  reading: TypedReading,
+  found: readonly Amount[],
+  verdicts: readonly SumVerdict[],
+): ListedAmounts {
   const { place, typed, lists, operative } = reading;
   // A total that its rows stand for belongs to the decision, although it is not counted.
   const covered = found.flatMap((each) => (each.kind === 'other' && !isDoubtful(each) && each.evidence) || []);

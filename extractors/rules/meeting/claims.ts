@@ -12,14 +12,14 @@ export interface Claim<T> {
 }
 
 /** A value with all the places that tell it, the strongest first. */
-export interface Verdict<T> {
+export interface ClaimedValue<T> {
   readonly value: T;
   readonly confidence: number;
   readonly claims: readonly Claim<T>[];
 }
 
 /** Given claims and what makes two values the same, returns the values told, the best supported first. */
-export function verdictsOf<T>(claims: readonly Claim<T>[], keyOf: (value: T) => string): Verdict<T>[] {
+export function verdictsOf<T>(claims: readonly Claim<T>[], keyOf: (value: T) => string): ClaimedValue<T>[] {
   const groups = new Map<string, Claim<T>[]>();
   for (const claim of claims) {
     const key = keyOf(claim.value);
@@ -28,7 +28,7 @@ export function verdictsOf<T>(claims: readonly Claim<T>[], keyOf: (value: T) => 
   return [...groups.values()].flatMap(verdictOf).sort((a, b) => b.confidence - a.confidence || startOf(a) - startOf(b));
 }
 
-function verdictOf<T>(group: readonly Claim<T>[]): Verdict<T>[] {
+function verdictOf<T>(group: readonly Claim<T>[]): ClaimedValue<T>[] {
   const claims = group.toSorted((a, b) => b.strength - a.strength);
   const first = claims[0];
   if (!first) return [];
@@ -47,6 +47,6 @@ export function together(strengths: readonly number[]): number {
   return 1 - strengths.reduce((doubt, strength) => doubt * (1 - strength), 1);
 }
 
-function startOf<T>(verdict: Verdict<T>): number {
+function startOf<T>(verdict: ClaimedValue<T>): number {
   return verdict.claims[0]?.spans[0]?.start ?? 0;
 }

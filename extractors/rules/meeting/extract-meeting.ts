@@ -5,7 +5,7 @@ import type { HeadZone } from '#extractors/parse/meeting/head-zone.ts';
 import { headDatesIn } from '#extractors/parse/meeting/printed-dates.ts';
 import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
-import type { Verdict } from './claims.ts';
+import type { ClaimedValue } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import { type MeetingDate, meetingDateOf } from './meeting-date.ts';
 import { type MeetingNames, meetingNamesOf } from './meeting-names.ts';
@@ -25,7 +25,7 @@ export function meetingOfExtract(
   // Without its sections, the item offers no names and dates of its own.
   const page = { ...segmented, items: items.map((item) => ({ ...item, sections: [] })) };
   const [date, names] = [meetingDateOf(page, zone, own, []), meetingNamesOf(page, zone, own, [])];
-  const labelled = (value: string, spans: readonly Span[]): Verdict<string> => {
+  const labelled = (value: string, spans: readonly Span[]): ClaimedValue<string> => {
     const strength = t.strength.label;
     return { value, confidence: strength, claims: [{ value, spans, strength, rule: extractLabelRule }] };
   };

@@ -15,7 +15,7 @@ import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts'
 import { isoDate, weekdayOf } from '#extractors/text/dates.ts';
 import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
-import { type Claim, type Verdict, verdictsOf } from './claims.ts';
+import { type Claim, type ClaimedValue, verdictsOf } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';
 
@@ -23,9 +23,9 @@ import type { Passage } from './passages.ts';
 export const yearInferred = '-year-inferred';
 
 export interface MeetingDate {
-  readonly verdict: Verdict<string> | null;
+  readonly verdict: ClaimedValue<string> | null;
   /** Another date that is printed as plainly as the meeting's. */
-  readonly rival: Verdict<string> | null;
+  readonly rival: ClaimedValue<string> | null;
 }
 
 /** Weighs all printed dates; the date's confidence grows with each place that agrees. */

@@ -9,14 +9,14 @@ import { nameChunksOf } from '#extractors/parse/meeting/name-tokens.ts';
 import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts';
 import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
-import { type Claim, together, type Verdict } from './claims.ts';
+import { type Claim, type ClaimedValue, together } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';
 import { inNominative } from './plain-names.ts';
 
 export interface MeetingNames {
-  readonly body: Verdict<string> | null;
-  readonly organization: Verdict<string> | null;
+  readonly body: ClaimedValue<string> | null;
+  readonly organization: ClaimedValue<string> | null;
 }
 
 type Source = 'title' | 'running' | 'label' | 'sentence' | 'decision-label';
@@ -162,8 +162,8 @@ function withoutBrackets(text: string): string {
 }
 
 /** The most specific printed name: claims whose words hold another's words are supported by it. */
-function bestName(claims: readonly Claim<string>[]): Verdict<string> | null {
-  let best: Verdict<string> | null = null;
+function bestName(claims: readonly Claim<string>[]): ClaimedValue<string> | null {
+  let best: ClaimedValue<string> | null = null;
   for (const claim of claims) {
     const kin = claims.filter((other) => other !== claim && holds(claim.value, other.value));
     const confidence = together([claim.strength, ...kin.map((other) => other.strength * 0.5)]);

@@ -16,13 +16,13 @@ import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
 import { findPhrases, hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { parseTime } from '#extractors/text/times.ts';
-import { type Claim, together, type Verdict } from './claims.ts';
+import { type Claim, type ClaimedValue, together } from './claims.ts';
 import type { HeadField } from './head-fields.ts';
 import type { Passage } from './passages.ts';
 
 export interface MeetingTimes {
-  readonly start: Verdict<string> | null;
-  readonly end: Verdict<string> | null;
+  readonly start: ClaimedValue<string> | null;
+  readonly end: ClaimedValue<string> | null;
 }
 
 /** Finds the meeting's own times; times of items, breaks and closed sessions are left alone. */
@@ -41,9 +41,9 @@ export function meetingTimesOf(
   );
   if (!end || end.value === start?.value) return { start, end: null };
   if (!start) return { start, end };
-  const cited = ({ value, claims }: Verdict<string>): CitedTime => ({ value, spans: claims[0]?.spans ?? [] });
+  const cited = ({ value, claims }: ClaimedValue<string>): CitedTime => ({ value, spans: claims[0]?.spans ?? [] });
   const settled = inOneHalfOfDay(segmented, cited(start), cited(end));
-  const withTime = (verdict: Verdict<string>, time: CitedTime): Verdict<string> => ({
+  const withTime = (verdict: ClaimedValue<string>, time: CitedTime): ClaimedValue<string> => ({
     ...verdict,
     value: time.value,
     claims: verdict.claims.slice(0, 1).map((claim) => ({ ...claim, ...time })),
@@ -52,7 +52,7 @@ export function meetingTimesOf(
 }
 
 /** `Ende: 19:25 Uhr` above, `schließt die öffentliche Sitzung um 18:55 Uhr` below: the part closed first was not the end. */
-function lastEnd(closed: readonly Claim<string>[], labelled: readonly Claim<string>[]): Verdict<string> | null {
+function lastEnd(closed: readonly Claim<string>[], labelled: readonly Claim<string>[]): ClaimedValue<string> | null {
   const later = labelled.filter(
     ({ value, strength }) => strength >= t.strength.label && closed.every((claim) => claim.value < value),
   );
@@ -60,7 +60,7 @@ function lastEnd(closed: readonly Claim<string>[], labelled: readonly Claim<stri
 }
 
 /** The strongest place decides; others that agree make it surer. */
-function strongest(claims: readonly Claim<string>[]): Verdict<string> | null {
+function strongest(claims: readonly Claim<string>[]): ClaimedValue<string> | null {
   const [first] = claims.toSorted((a, b) => b.strength - a.strength);
   if (!first) return null;
   const agreeing = claims.filter((claim) => claim.value === first.value);

@@ -8,7 +8,7 @@ import type { FactContext } from '#extractors/parse/context.ts';
 import { isTextField } from '#extractors/parse/meeting/field-values.ts';
 import { headZoneOf } from '#extractors/parse/meeting/head-zone.ts';
 import { ruled } from '../ruled.ts';
-import type { Claim, Verdict } from './claims.ts';
+import type { Claim, ClaimedValue } from './claims.ts';
 import { meetingOfExtract } from './extract-meeting.ts';
 import { headFieldsOf } from './head-fields.ts';
 import { meetingDateOf, yearInferred } from './meeting-date.ts';
@@ -39,7 +39,7 @@ export function headerOf(segmented: Segmented): Header {
   const second = segmented.furtherHeads[0]?.start ?? null;
   const times = meetingTimesOf(segmented, zone, fields, second === null ? passages : passagesOf(segmented, second));
   const neighbours = neighbouringMeetingsOf(segmented, date.verdict?.value ?? null, fields);
-  const found: Partial<Record<MeetingField, Verdict<string> | null>> = {
+  const found: Partial<Record<MeetingField, ClaimedValue<string> | null>> = {
     ...names,
     date: date.verdict,
     startTime: times.start,
@@ -84,12 +84,12 @@ export function withPlaceAndNumber(rules: Annotated): Annotated {
   return { ...rules, annotations: [...rules.annotations, ...added] };
 }
 
-function verdict<T>(claim: Claim<T> | null): Verdict<T> | null {
+function verdict<T>(claim: Claim<T> | null): ClaimedValue<T> | null {
   return claim ? { value: claim.value, confidence: claim.strength, claims: [claim] } : null;
 }
 
 /** Where the strongest claim is printed: reading it again gives the value. */
-function located<T>(found: Verdict<T> | null): LocatedValue<T> | null {
+function located<T>(found: ClaimedValue<T> | null): LocatedValue<T> | null {
   const [first] = found?.claims ?? [];
   if (!found || !first) return null;
   return {

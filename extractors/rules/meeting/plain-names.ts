@@ -8,9 +8,9 @@ import { meetingThresholds as t } from '#extractors/parse/meeting/thresholds.ts'
 import { isWordAt } from '#extractors/text/characters.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { sliceOf } from '#extractors/text/span.ts';
-import type { Verdict } from './claims.ts';
+import type { ClaimedValue } from './claims.ts';
 
-type Name = Verdict<string> | null;
+type Name = ClaimedValue<string> | null;
 
 /** "des Gemeinderates" → "Gemeinderat", where the paper prints it so; else the name as it is. */
 export function inNominative(name: Name, segmented: Segmented): Name {
@@ -41,7 +41,7 @@ function placesOf(wanted: string, { layout: { text }, folded }: Segmented): Span
   return places;
 }
 
-function printedAt(name: Verdict<string>, place: Span, { layout: { text } }: Segmented): Verdict<string> {
+function printedAt(name: ClaimedValue<string>, place: Span, { layout: { text } }: Segmented): ClaimedValue<string> {
   const [first, ...more] = name.claims;
   const value = sliceOf(text, place);
   return first ? { ...name, value, claims: [{ ...first, value, spans: [place] }, first, ...more] } : name;

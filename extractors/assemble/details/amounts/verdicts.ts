@@ -12,7 +12,7 @@ import { localCurrency, onlyCurrency } from '../currency.ts';
 import { isAt, wordingOf } from './places.ts';
 
 /** A stored verdict whose anchors are resolved. */
-export interface Verdict {
+export interface SumVerdict {
   /** The number of its correction. */
   readonly correction: number;
   /** Empty if the sum is typed, and printed nowhere. */
@@ -43,26 +43,26 @@ export function sumsAt(span: Span, { layout, lexicon }: Segmented): Money[] {
 }
 
 /** Without those that a later one replaces. Two decisions that share a printed sum can each have a verdict on it. */
-export function latestVerdicts<Own extends Verdict>(verdicts: readonly Own[]): Own[] {
-  const replaces = (later: Verdict, earlier: Verdict): boolean =>
+export function latestVerdicts<Own extends SumVerdict>(verdicts: readonly Own[]): Own[] {
+  const replaces = (later: SumVerdict, earlier: SumVerdict): boolean =>
     sharedLength(later.passages, earlier.passages) > 0 &&
     (later.decision.length * earlier.decision.length === 0 || sharedLength(later.decision, earlier.decision) > 0);
   return verdicts.filter((verdict, i) => !verdicts.slice(i + 1).some((later) => replaces(later, verdict)));
 }
 
 /** The amounts of a decision that a verdict is about. Its place decides, so that it outlasts a corrected digit. */
-function meantBy({ passages, value }: Verdict, amounts: readonly Amount[]): Amount[] {
+function meantBy({ passages, value }: SumVerdict, amounts: readonly Amount[]): Amount[] {
   const placed = amounts.filter((amount) => passages.length === 0 || isAt(amount, passages));
   const equal = placed.filter((amount) => amount.value === value);
   return equal.length > 0 || passages.length === 0 ? equal : placed;
 }
 
-function judged({ spent: _spent, ...amount }: Amount, { kind, spent }: Verdict): Amount {
+function judged({ spent: _spent, ...amount }: Amount, { kind, spent }: SumVerdict): Amount {
   return withConfirmed({ ...amount, kind, confidence: 1, ...(spent && { spent }) }, ['kind'], 'correction');
 }
 
 /** `typedIn` is the number of the latest correction that gave the whole list. Its kinds overrule earlier verdicts. */
-export function withVerdicts(amounts: readonly Amount[], verdicts: readonly Verdict[], typedIn = 0): Amount[] {
+export function withVerdicts(amounts: readonly Amount[], verdicts: readonly SumVerdict[], typedIn = 0): Amount[] {
   return verdicts.reduce(
     (all, verdict) => {
       const meant = meantBy(verdict, all).filter(
@@ -75,8 +75,8 @@ export function withVerdicts(amounts: readonly Amount[], verdicts: readonly Verd
 }
 
 /** Those that can be about one decision. If the decision of a verdict is gone, any other may have its sum now. */
-export function verdictsOn(decision: Decision, verdicts: readonly Verdict[], items: readonly Item[]): Verdict[] {
-  const isNamedBy = (verdict: Verdict) => (each: Decision) => sharedLength(each.evidence, verdict.decision) > 0;
+export function verdictsOn(decision: Decision, verdicts: readonly SumVerdict[], items: readonly Item[]): SumVerdict[] {
+  const isNamedBy = (verdict: SumVerdict) => (each: Decision) => sharedLength(each.evidence, verdict.decision) > 0;
   return verdicts.filter(
     (verdict) =>
       isNamedBy(verdict)(decision) ||
@@ -112,11 +112,11 @@ export function decisionOn(sum: Span, { decisions }: Item, text: string): Decisi
  */
 export function withUnlistedSums(
   items: readonly Item[],
-  verdicts: readonly Verdict[],
+  verdicts: readonly SumVerdict[],
   typedIn: ReadonlyMap<string, number>,
   segmented: Segmented,
 ): Item[] {
-  const add = (all: Item[], verdict: Verdict): Item[] => {
+  const add = (all: Item[], verdict: SumVerdict): Item[] => {
     const [sum] = verdict.passages.flatMap((span) => sumsAt(span, segmented));
     const decisions = all.flatMap((item) => item.decisions);
     const own = decisions.filter((decision) => verdictsOn(decision, [verdict], all).length > 0);
