@@ -70,7 +70,8 @@ outcomes:
       '(forslaget|sagen|punktet) [blev|er] trukket']
   - postponed: [udsat, i bero, venter med, '(tages|tage) med (på|til) [det] næste', udsættes, udsattes,
       (*udvalget|*rådet|*bestyrelsen|*forsamlingen|man|og) udsatte, udsatte (sagen|punktet|behandlingen|beslutningen),
-      udskydes, udskudt, 'tages op [igen]', tages på næste, genoptages, afventer, udsættelse, på næste møde,
+      udskydes, udskudt, 'tages op [igen]', tages på næste, genoptages, afventer,
+      ønsker at (genoptage|udskyde|udsætte) (sagen|punktet), udsættelse, på næste møde,
       til næste (møde|generalforsamling|bestyrelsesmøde), behandles igen, til en ny generalforsamling,
       '(før|inden) [der|*udvalget|udvalget|bestyrelsen|rådet|byrådet|vi] [endeligt] (tager|tages|kan tage|kan tages) [endelig] stilling',
       (henlægges|henlagt|henlagde),

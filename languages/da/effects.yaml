@@ -20,7 +20,7 @@ granting: [godkende, godkendes, godkender, godkendte, godkendt, bevilge, bevilge
 acting: [bemyndig*, '*mandat', delegere*, pålægge*, anmode, anmodes, anmoder, orientere*, udsætte*, udsat, undersøge*,
   ophæve*, omgøre*, påklage*, tager stilling, drøfte*, ændre, ændres, til efterretning]
 asides: [fordi, idet, da, selvom, hvorvidt, hvilket, som, hvor, når, eftersom]
-lookAlikes: ['om [ikke] at <grant>',
+lookAlikes: ['om [ikke] at <grant>', '(inviteres|indbydes|indkaldes) [med] til [det] næste',
   (ret|mulighed|kompetence|mandat|bemyndig*) … (til|for) at (afslå|afvise|nægte|give afslag|meddele afslag),
   (regler*|retningslinjer*|kriterier*|praksis) for afslag, (godkende*|imødekomme*) eller (afvise*|afslå*),
   (det|den|de|tidligere) (godkendte|bevilgede), kan ikke afvises, som (indstillet|anbefalet|foreslået|ansøgt)]

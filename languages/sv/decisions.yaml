@@ -17,7 +17,7 @@ outcomes:
       (godkändes|godkänns|godkänner|godkänd|godkänt|fastställdes|fastställs) dock]
   - adopted: [(välja|väljer|valde|väljs) … (offert*|alternativ*|leverantör*|anbud*),
       offert* … (välja|väljer|valde|väljs),
-      (godkänner|godkänns|godkänna|antar|fastställer) … och (överlämnar|överlämna|överlämnas|översänder)]
+      (godkänner|godkänns|godkänna|antar|fastställer) … och (överlämnar|överlämna|överlämnas|översänder|översänds)]
   - rejected: [skrotas, skrinlades, '(fick|får) (inte|ej) [tillräcklig] majoritet', (röstade|röstar) (ned|ner|nej),
       (röstades|röstas) (ned|ner), avslår, avslå, avslås, avslogs, avslog, avslagen, avslaget, avslagna, avslag,
       avstyrks, avstyrker, avstyrka, avvisas, avvisar, avvisades, avvisade, förkastas, förkastades, förkasta,

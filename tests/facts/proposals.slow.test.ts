@@ -101,6 +101,8 @@ it.each<[Code, string, string[]]>([
     '!Indstilling\nForvaltningen indstiller, at planen godkendes.\n!Beslutning\nIndstillingen anbefales.',
     ['recommended'],
   ],
+  ['da', '!Beslutning\nUdvalget ønsker at genoptage sagen, når udgifterne er opgjort.', ['postponed']],
+  ['da', '!Beslutning\nRoklubben inviteres til næste møde om havnen.', ['adopted']],
   ['sv', '!Beslut\nRapporten godkänns och översänds till kommunstyrelsen.', ['adopted']],
   ['en', 'Ek moved that the boat be sold.\nFor: 2. Against: 2.\n!Tied, Defeated', ['rejected']],
 ])('%s: %s', async (code, text, expected) => {

@@ -51,7 +51,7 @@ export function answersOf(item: Item, all: readonly DecisionAnnotation[], draft:
     const isMisread = (each: DecisionAnnotation): boolean => isPoint(each, lists, draft) || isLabel(each, sections);
     const misread = labelled.length > 0 && found.length > 0 ? all.filter(isMisread) : [];
     const decisions = item.decisions.filter((each) => !misread.some((other) => overlaps(other, factSpan(each))));
-    const points = answerablePoints(lists, text, { ...draft, item: { ...item, decisions } });
+    const points = answerablePoints(lists, { ...draft, item: { ...item, decisions } }, text);
     return { draft, item, text, found, misread, points, recommendation: lists.slice(0, 1) };
   });
 }

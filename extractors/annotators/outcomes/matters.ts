@@ -20,6 +20,8 @@ const maxMarkLength = 6;
 
 /** Captions from which a text is a list of them. */
 const minCaptions = 3;
+/** The share of them that a verdict must follow. */
+const minAnswered = 0.75;
 /** A name of up to four words, and a dash. */
 const caption =
   /(?<=^|\s)\p{Lu}[\p{L}.&/,-]{0,30}(?: [\p{L}.&/,-]{1,30}){0,3}(?: [-–] \p{Lu}\p{L}{1,30})? [-–] (?=\p{L})/gu;
@@ -53,7 +55,7 @@ function listedMatters(entries: readonly Span[], segmented: Segmented): PointVer
   return matters.length < entries.length ? undefined : matters;
 }
 
-/** Each caption is followed by a verdict, and they are not all the same. */
+/** The captions are followed by verdicts, which are not all the same. */
 function captionedMatters({ draft: { segmented }, text }: Answer): PointVerdict[] | undefined {
   const printed = segmented.layout.text;
   const captions = Array.from(sliceOf(printed, text).matchAll(caption), ({ 0: words, index }) => ({
@@ -69,6 +71,6 @@ function captionedMatters({ draft: { segmented }, text }: Answer): PointVerdict[
     const first = clauses.slice(0, 1).map((each) => (isVerdict(each) ? each : listedClause(each, segmented)));
     return { ...entry, points: [], clauses, ...reading(first, segmented) };
   });
-  const meanings = new Set(matters.map(({ clause }) => clause?.meaning));
-  return meanings.size > 1 && !meanings.has(undefined) ? matters : undefined;
+  const meanings = matters.flatMap(({ clause }) => clause?.meaning ?? []);
+  return meanings.length >= minAnswered * matters.length && new Set(meanings).size > 1 ? matters : undefined;
 }

@@ -116,7 +116,7 @@ function agrees(
   const clauses = spansIn(all, host);
   const isStated = clauses.some((each) => isVerdict(each) && groupOf(each.meaning) === read);
   // "Taget til efterretning. Udvalget besluttede at …", "Punkt 4 udgår. Dagsordenen godkendt."
-  if (clause.meaning === 'noted') return carried.has(read) || isStated;
+  if (clause.meaning === 'noted') return (carried.has(read) && host.outcome !== 'adopted-amended') || isStated;
   if (isStated && referencesIn(clause, segmented).length > 0) return true;
   // "Udvalget vedtog, at der ikke må parkeres" sets a rule, and refuses no request.
   const words = sliceOf(folded, clause);

@@ -5,7 +5,7 @@ import { type Proposal, passing } from '#extractors/annotations/proposal.ts';
 import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { passagesOf, sentencesOf } from '#extractors/assemble/details/place.ts';
 import { referenceIn } from '#extractors/assemble/details/reference.ts';
-import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
+import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
 import type { Draft } from '#extractors/assemble/draft.ts';
 import type { Lexicon } from '#extractors/languages/lexicon.ts';
 import { perLexicon } from '#extractors/languages/lexicon.ts';
@@ -27,7 +27,6 @@ type Finding = Pick<Proposal, 'asks' | 'isFinal' | 'wording'>;
 /** A decision as its reader has proposed it. */
 interface Statement {
   readonly decision: Decision;
-  readonly outcome: Outcome;
   readonly origin: DecisionAnnotation;
   readonly proposal: Proposal;
   readonly own: readonly Span[];
@@ -62,11 +61,11 @@ const refusal = { ...agrees, asks: 'refuse' } as const;
 /** The first check that finds anything counts. */
 const checks: Readonly<Record<string, (statement: Statement) => Finding | false>> = {
   /** "Dropped for lack of time." */
-  lapsed: ({ outcome, words, lexicon }) =>
+  lapsed: ({ decision: { outcome }, words, lexicon }) =>
     outcome === 'withdrawn' && hasPhrase(matchers(lexicon).lapsed, words) && { wording: 'lapses' },
   awardsAnother: (statement) => awardsAnother(statement) && agrees,
   /** "That the clerk be authorised to reject late bids." */
-  lookAlike({ outcome, isEntry, proposal: { result, votes = [] }, own, words, lexicon }) {
+  lookAlike({ decision: { outcome }, isEntry, proposal: { result, votes = [] }, own, words, lexicon }) {
     if (!misleading.has(outcome) || isEntry || !onlySeemsToState(outcome, words, lexicon)) return false;
     const isOwn = result?.words ? overlaps(result.words, hull(own)) : result?.fate === 'postponed';
     // Without a vote, "She welcomed the elected officials" adopts nothing either.
@@ -74,13 +73,23 @@ const checks: Readonly<Record<string, (statement: Statement) => Finding | false>
     return isPassed && (!result || result.fate === 'carried' || isOwn) && agrees;
   },
   /** "Objection. The clerk is to write to the district." */
-  bareRefusal({ outcome, isEntry, maySend, words, lexicon }) {
+  bareRefusal({ decision: { outcome }, isEntry, maySend, words, lexicon }) {
     const [verdict = ''] = passing.has(outcome) ? [words.replace(/\.$/u, '')] : words.split(/[.:,;(]| - /u);
     const isSettled = !isEntry && (passing.has(outcome) || maySend);
     return isSettled && wholeIn(matchers(lexicon).verdicts, verdict.trim()) !== null && refusal;
   },
   /** "Resolved that the grant be refused." */
-  ownRefusal({ outcome, isEntry, maySend, origin: { otherVotes = [] }, proposal, own, words, draft, lexicon }) {
+  ownRefusal({
+    decision: { outcome },
+    isEntry,
+    maySend,
+    origin: { otherVotes = [] },
+    proposal,
+    own,
+    words,
+    draft,
+    lexicon,
+  }) {
     if (isEntry || !(passing.has(outcome) || maySend)) return false;
     const quotesRival = proposal.result?.fate === 'carried' || otherVotes.some((vote) => overlaps(vote, hull(own)));
     // "Ek and Holm decline. Lund is elected.": a nominee refuses, and the meeting does not.
@@ -88,13 +97,13 @@ const checks: Readonly<Record<string, (statement: Statement) => Finding | false>
     return !isElection && !quotesRival && refuses(own, draft) && refusal;
   },
   /** "Recommendation: That the grant be refused. Decision: Approved." */
-  followedRefusal: ({ outcome, isEntry, own, operative, draft }) =>
+  followedRefusal: ({ decision: { outcome }, isEntry, own, operative, draft }) =>
     !isEntry &&
     (outcome === 'adopted' || outcome === 'recommended') &&
     followsRefusal(own, operative, draft) &&
     refusal,
   /** "Approved, subject to ratification by the Council." */
-  advice({ outcome, maySend, own, operative, item, draft }) {
+  advice({ decision: { outcome }, maySend, own, operative, item, draft }) {
     const isAdopted = outcome === 'adopted' || outcome === 'adopted-amended';
     if (!isAdopted && !(maySend && opensWithApproval(own, draft))) return false;
     return isFinal(own, operative, item, draft) === false && { ...(maySend && agrees), isFinal: false };
@@ -106,15 +115,27 @@ const checks: Readonly<Record<string, (statement: Statement) => Finding | false>
     hasPhrase(detailWords(lexicon).superiors, words) &&
     opensWithApproval(own, draft) &&
     agrees,
+  /** "The plan is adopted and sent to the Council.": the sending is part of a phrase of adoption. */
+  adoptedAndSent({ decision, maySend, own, draft, lexicon }) {
+    const stated = maySend && decision.outcome === 'referred' ? outcomeIn(draft.segmented, own) : null;
+    const cues = cuesIn(decisionMatchers(lexicon).outcomes, draft.segmented.folded, hull(own));
+    const referrals = cues.filter(({ meaning }) => meaning === 'referred');
+    return (
+      stated?.outcome === 'adopted' &&
+      referrals.length > 0 &&
+      referrals.every((each) => overlaps(each, stated.span)) &&
+      agrees
+    );
+  },
   /** "The council objects, and will write to the district.": no word refers anything. */
-  objection: ({ outcome, isEntry, own, words, draft, lexicon }) =>
+  objection: ({ decision: { outcome }, isEntry, own, words, draft, lexicon }) =>
     outcome === 'referred' &&
     !isEntry &&
     (mayRefuse(words, lexicon) || hasPhrase(matchers(lexicon).verdicts, words)) &&
     outcomeIn(draft.segmented, own)?.outcome !== outcome &&
     unproven,
   /** "Resolved that the council does not object.", "Ek moved that members do not park on the quay. Carried." */
-  mereNegation({ outcome, origin, proposal: { votes = [] }, own, words, draft, lexicon }) {
+  mereNegation({ decision: { outcome }, origin, proposal: { votes = [] }, own, words, draft, lexicon }) {
     if (outcome !== 'unknown' || origin.reason !== 'reader' || votes.includes('fail')) return false;
     const [isWon, stated] = [
       votes.length > 0 && votes.every((vote) => vote === 'pass'),
@@ -139,16 +160,15 @@ export function wordedProposal(
   // A profile's own list of words means what the profile says.
   if (!proposal || constraints?.includes('listedOutcome')) return undefined;
   const { layout, folded, lexicon } = draft.segmented;
-  const { outcome } = decision;
   const own = passagesOf(layout, decision.evidence);
   const quoted = (decision.operative ?? []).flatMap(({ evidence }) => passagesOf(layout, evidence));
   const isOpen = origin.reason === 'noResult' && own.some((span) => isMotion(span, draft.segmented));
   const finding = findingIn({
-    ...{ decision, outcome, origin, proposal, own, item, draft, lexicon },
+    ...{ decision, origin, proposal, own, item, draft, lexicon },
     words: sliceOf(folded, hull(own)),
     operative: quoted.flatMap((each) => outside(each, titleOf(item, draft), layout.text)),
     isEntry: origin.motion !== undefined,
-    maySend: sendings.has(outcome) && !isOpen,
+    maySend: sendings.has(decision.outcome) && !isOpen,
   });
   const printed = { ...proposal, ...(quoted[0] && { words: quoted }) };
   const worded = { ...printed, ...finding };

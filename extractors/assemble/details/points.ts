@@ -72,7 +72,7 @@ function ownParagraphs(section: Span, place: ItemPlace): Span[] {
 }
 
 /** The points of a recommendation in one or more sections. Those whose numbers are lost are its paragraphs after the lead-in. */
-export function answerablePoints(sections: readonly Span[], answer: Span, place: ItemPlace): Span[] {
+export function answerablePoints(sections: readonly Span[], place: ItemPlace, answer?: Span): Span[] {
   const { text } = place.segmented.layout;
   const [first, second] = sections;
   if (!first) return [];
@@ -89,7 +89,7 @@ export function answerablePoints(sections: readonly Span[], answer: Span, place:
   const paragraphs = paragraphsOf(place, only).filter((each) => wordsIn(place, each) > 1);
   const lead = paragraphs.findIndex(({ start, end }) => /(?:[:,;]|[,:] \p{L}{2,4})$/u.test(text.slice(start, end)));
   // A lead-in may lack its comma, if the decision then answers as many points as there are paragraphs.
-  const labels = referencesIn(answer, place.segmented).filter(({ form }) => form === 'label');
+  const labels = (answer ? referencesIn(answer, place.segmented) : []).filter(({ form }) => form === 'label');
   if (labels.length > 1 && labels.length === paragraphs.length - 1) return paragraphs.slice(1);
   const listed = paragraphs.slice(lead === 0 ? 1 : 0);
   // After the only "that", further paragraphs go on with that point.

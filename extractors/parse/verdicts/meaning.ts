@@ -6,7 +6,7 @@ import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Outcome } from '#schemas/record.ts';
 import { outcomeIn } from '../decisions/outcome.ts';
-import { actOf } from '../decisions/refusal.ts';
+import { actOf, onlySeemsToState } from '../decisions/refusal.ts';
 import { resultMatchers } from '../decisions/rulings.ts';
 import { verdictFeatures } from './features.ts';
 import { chancesOf, likeliest, type Meaning, meanings } from './model.ts';
@@ -46,16 +46,18 @@ export function isVerdict(clause: Clause): clause is Clause & { readonly meaning
   return clause.chance >= minChance && !['none', 'motion-lost', 'amendment-carried'].includes(clause.meaning);
 }
 
-/** Where a remark has left the model unsure, the words before it decide: "~Anbefales~ med bemærkning om, at … ikke godkendes." */
+/** Where a remark has left the model unsure, or looks like an amendment, the words before it decide: "~Anbefales~ med bemærkning om, at … ikke godkendes." */
 export function clauseAt({ start, end }: Span, segmented: Segmented): Clause {
   const { folded, lexicon } = segmented;
   if (!learned.includes(lexicon.language.code)) return listedClause({ start, end }, segmented);
   const whole = learnedClause({ start, end }, segmented);
-  if (whole.chance >= minCertain) return whole;
+  if (whole.meaning === 'postponed' && onlySeemsToState('postponed', sliceOf(folded, whole), lexicon))
+    return { ...whole, meaning: 'none' };
+  if (whole.chance >= minCertain && whole.meaning !== 'adopted-amended') return whole;
   const words = folded.slice(start, end).matchAll(/(?<= )\p{L}{1,20}/gu);
   const remark = words.find(([word]) => lexicon.language.details.remarks.includes(word));
   const main = remark && learnedClause({ start, end: start + remark.index - 1 }, segmented);
-  const isPlain = main && main.chance >= minCertain && main.meaning === 'recommended';
+  const isPlain = main && main.chance >= minCertain && (main.meaning === 'recommended' || main.meaning === 'noted');
   return isPlain && !refusals.includes(whole.meaning) ? { ...main, end, mayRefuse: whole.mayRefuse } : whole;
 }
 

@@ -62,9 +62,8 @@ export function referencesIn(span: Span, { layout: { text }, folded, lexicon }: 
     const opens = lead !== null && (lead[0] !== prefix || reach === span.start);
     // After another word, only a closing mark shows that it is no object: "Godkender punkt 1 og udsætter …".
     const isLabel = opens && (prefix === '' || /[:)]$/u.test(labels) || /[.-] ?$/u.test(prefix));
-    // "at 2 medlemmer deltager" counts people, unlike "at 1 og 2 godkendes".
-    const isPair = lexicon.language.general.and.some((and) => labels.includes(` ${and} `));
-    if (isThat && !isLabel && labels !== ordinals && !isPair) return [];
+    // "at 2 medlemmer deltager" counts people.
+    if (isThat && !isLabel && labels !== ordinals) return [];
     const own = { start: start - (isLabel ? prefix.length : 0), end };
     return [{ ...own, points: pointsIn(labels, lexicon), form: isLabel ? 'label' : 'mention' }];
   });

@@ -395,7 +395,6 @@
         «Rapporten godkänns.»
       metBy: Kommunstyrelsen
       outcomes: recommended | adopted
-      miss: { outcomes: adopted, texts: Rapporten godkänns }
     - sv: |-
         !Sammanfattning
         Planen har varit ute på samråd i åtta veckor.

@@ -65,7 +65,8 @@ export function refusalAdvised(place: Search): Span[] {
   if (!stem || rest.split(' ').some((word) => lexicon.language.general.and.includes(word))) return [];
   const advises = (span: Span): boolean =>
     sliceOf(folded, span).includes(stem) || hasCue(decisionMatchers(lexicon).recommending, folded, span);
-  const [advice, other] = sentencesOf(place, [surroundings(place).before]).filter(advises);
+  const sentences = sentencesOf(place, [surroundings(place).before]).filter((each) => wordsIn(place, each) > 1);
+  const [advice, other] = sentences.filter(advises);
   if (!advice || other || advises(place.segment.title) || !['adopted', 'recommended'].includes(place.decision.outcome))
     return [];
   // A figure after it may belong to more advice: "He advised an award of £900 to the second bidder."
