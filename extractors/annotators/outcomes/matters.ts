@@ -13,6 +13,7 @@ import { isVerdict, listedClause } from '#extractors/parse/verdicts/meaning.ts';
 import { clausesIn, type PointVerdict, reading } from '#extractors/parse/verdicts/verdicts.ts';
 import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Answer } from './answers.ts';
+import { isLearned } from './links.ts';
 import { minSure, rowOf, stepsOf } from './rows.ts';
 
 /** Characters of a list mark, with the space after it. */
@@ -31,7 +32,9 @@ export function matterRows(answer: Answer): DecisionAnnotation[] | undefined {
   const { segmented } = draft;
   const entries = found.length === 1 ? partsIn(segmented, [text]).map(factSpan) : [];
   const isList = (entries[0]?.start ?? Infinity) - text.start <= maxMarkLength;
-  const matters = (isList && listedMatters(entries, segmented)) || (found.length === 1 && captionedMatters(answer));
+  const matters =
+    (isList && listedMatters(entries, segmented)) ||
+    (found.length === 1 && isLearned(answer) && captionedMatters(answer));
   if (!matters) return undefined;
   const rows = matters.map((verdict) =>
     rowOf([{ verdict, proposals: [{ reading: verdict.clause?.meaning ?? 'unknown' }] }], [], answer),
