@@ -184,7 +184,7 @@
         4) Broen males.
         Beslutning:
         At 1 og 3 tiltrådt.
-      operative: Hallen sælges. | Stien flyttes.
+      operative: 1) Hallen sælges. | 3) Stien flyttes.
     - da: |-
         Indstilling:
         1) Hallen sælges.
@@ -193,7 +193,7 @@
         4) Broen males.
         Beslutning:
         Indstillingens punkt 1 og 3 tiltrådt med 9 stemmer mod 2.
-      operative: Hallen sælges. | Stien flyttes.
+      operative: 1) Hallen sælges. | 3) Stien flyttes.
     - da: |-
         Indstilling:
         1) Hallen sælges.
@@ -202,7 +202,7 @@
         4) Broen males.
         Beslutning:
         1. og 4. at godkendt.
-      operative: Hallen sælges. | Broen males.
+      operative: 1) Hallen sælges. | 4) Broen males.
     - da: |-
         Indstilling:
         1) Hallen sælges.
@@ -212,7 +212,7 @@
         Beslutning:
         Indstillingens punkt 1-3 blev godkendt. Punkt 4 blev udsat.
       outcomes: adopted | postponed
-      operative: Hallen sælges. | Banen lukkes. | Stien flyttes. | Broen males.
+      operative: 1) Hallen sælges. | 2) Banen lukkes. | 3) Stien flyttes. | Broen males.
     - da: |-
         Indstilling:
         1) Hallen sælges.
@@ -222,7 +222,7 @@
         Beslutning:
         Indstillingen godkendt, idet punkt 2 udgår.
       outcomes: adopted | withdrawn
-      operative: Hallen sælges. | Stien flyttes. | Broen males. | Banen lukkes.
+      operative: 1) Hallen sælges. | 3) Stien flyttes. | 4) Broen males. | Banen lukkes.
     - da: |-
         Indstilling:
         1) Hallen sælges.
