@@ -117,6 +117,8 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly otherVotes?: readonly Span[] | undefined;
   /** It is a verdict on points of a recommendation, or on one of several matters. The votes in this text are its own. */
   readonly answer?: Span | undefined;
+  /** The verdicts that its row joins, each with its points. A reviewer can divide it between them. */
+  readonly verdicts?: readonly (Span & { readonly points: readonly Span[] })[] | undefined;
   /** Whether the model of verdicts is unsure of it. By default, `validation/doubts` judges that. */
   readonly doubtful?: boolean | undefined;
   /** Equal to that of its vote. Without it, the nearest vote is taken. */

@@ -70,10 +70,10 @@ function relinked(edits: readonly Annotation[], complete: readonly Annotation[])
   return edits.map((edit, index) => {
     const fact = isFact(edit) ? edit : undefined;
     const amended = copies.get(fact?.amends);
-    const { values, confirms, correction } = fact ?? {};
+    const { values, confirms, correction, isReviewed } = fact ?? {};
     const own =
       amended && isFact(amended)
-        ? { ...amended, amends: amended, values, confirms, correction }
+        ? { ...amended, amends: amended, values, confirms, correction, isReviewed }
         : (complete[index] ?? edit);
     const copy = edit.replaces ? { ...own, replaces: edit.replaces.map((other) => copies.get(other) ?? other) } : own;
     copies.set(edit, copy);

@@ -10,6 +10,7 @@ import type { Span } from '#extractors/text/span.ts';
 import { mainFields } from '#schemas/confirmation.ts';
 import type { FactValues, Target as StoredTarget } from '#schemas/edits/correction.ts';
 import type { Topic } from '#schemas/topic.ts';
+import { divisionBy } from './divide.ts';
 import { annotationAt, type ListRole, pinned, type Target, targetsIn } from './targets.ts';
 
 /** A change whose anchors are resolved. `keep` is a fact of a review. */
@@ -38,7 +39,15 @@ export function editAnnotations(draft: Draft, { changes, covers, unseen = [] }: 
   let targets = targetsIn(draft, role);
   const annotations: Annotation[] = [];
   for (const change of changes.filter((each) => each.role === role)) {
-    const touched = targets.filter(({ evidence }) => sharedLength(evidence, change.passages) > 0);
+    const division = change.op === 'add' ? divisionBy(change.passages, targets, draft.segmented) : undefined;
+    if (division) {
+      targets = [...targets.filter((target) => target !== division.joined), ...division.rest];
+      annotations.push(
+        reject(division.joined.annotation, 'correction'),
+        ...division.rest.map((each) => each.annotation),
+      );
+    }
+    const touched = division ? [] : targets.filter(({ evidence }) => sharedLength(evidence, change.passages) > 0);
     const match = isDivided(touched, change) ? undefined : bestMatch(touched, change);
     const replaced = [...new Set([...(match ? [match] : []), ...alsoReplaced(change, match, touched, targets)])];
     targets = targets.filter((target) => !replaced.includes(target));
@@ -47,7 +56,9 @@ export function editAnnotations(draft: Draft, { changes, covers, unseen = [] }: 
       annotations.push(...replaces.map((each) => reject(each, 'correction')));
       continue;
     }
-    const edited = editedTarget(change, match, role, draft, topicOf((match ?? touched[0])?.annotation));
+    const edited = division
+      ? { ...division.marked, annotation: { ...division.marked.annotation, values: change.values ?? {} } }
+      : editedTarget(change, match, role, draft, topicOf((match ?? touched[0])?.annotation));
     const { op, correction } = change;
     const confirms = confirmedBy(change, role, edited.annotation.isReviewed);
     const annotation = { ...pinned(edited), replaces, inOrder: op === 'keep', confirms, correction };

@@ -1,12 +1,13 @@
 // Lists the facts of a draft as a correction sees them, and makes the annotation for newly selected text.
 
 import type { FactAnnotation } from '#extractors/annotations/annotation.ts';
-import { firstOffset, hull, isUnheaded, underOf } from '#extractors/annotations/spans.ts';
+import { factSpan, firstOffset, hull, isUnheaded, underOf } from '#extractors/annotations/spans.ts';
 import type { Draft } from '#extractors/assemble/draft.ts';
 import { valuesOf } from '#extractors/assemble/typed-values.ts';
 import type { ItemSegment } from '#extractors/outline/model.ts';
 import type { Span } from '#extractors/text/span.ts';
 import type { FactValues } from '#schemas/edits/correction.ts';
+import type { Decision } from '#schemas/record.ts';
 import { headingAt } from './headings.ts';
 
 export type ListRole = keyof typeof valuesOf;
@@ -15,13 +16,15 @@ export interface Target {
   readonly annotation: FactAnnotation;
   readonly evidence: readonly Span[];
   readonly values: FactValues;
+  /** The parts of a decision's operative text. */
+  readonly points?: readonly Span[] | undefined;
   /** An offset in its item, if it is printed elsewhere; null for the whole document. */
   readonly under?: number | null | undefined;
 }
 
 export function targetsIn(draft: Draft, role: ListRole): Target[] {
   const { segmented, items, origins } = draft;
-  const listed = <Fact extends { id: string; evidence: readonly Span[] }>(
+  const listed = <Fact extends { id: string; evidence: readonly Span[] } & Pick<Decision, 'operative'>>(
     facts: readonly Fact[],
     read: (fact: Fact) => FactValues,
     item?: number,
@@ -29,7 +32,8 @@ export function targetsIn(draft: Draft, role: ListRole): Target[] {
     facts.flatMap((fact) => {
       const annotation = origins.get(fact.id);
       const under = item === undefined ? undefined : underOf(firstOffset(fact.evidence), item, segmented);
-      return annotation ? [{ annotation, evidence: fact.evidence, values: read(fact), under }] : [];
+      const points = fact.operative?.map(factSpan);
+      return annotation ? [{ annotation, evidence: fact.evidence, values: read(fact), points, under }] : [];
     });
   const lists: Record<ListRole, () => Target[]> = {
     heading: () =>

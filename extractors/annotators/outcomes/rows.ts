@@ -22,6 +22,8 @@ export function outcomesOf({ proposals }: Link): Map<Outcome, Proposal[]> {
   return Map.groupBy(proposals, (each) => outcomeOf(each).outcome);
 }
 
+const pointsOf = (proposals: readonly Proposal[]): Span[] => united(proposals.flatMap(({ words = [] }) => words));
+
 /** Undefined if no point has a verdict. */
 export function pointRows(
   links: readonly Link[],
@@ -34,7 +36,7 @@ export function pointRows(
   const taken = [hull(links.map(({ verdict }) => verdict)), ...steps];
   const runs = runsOf(links);
   const rows = runs.map((run) => {
-    const points = united(run.flatMap(({ proposals }) => proposals.flatMap(({ words = [] }) => words)));
+    const points = pointsOf(run.flatMap(({ proposals }) => proposals));
     if (runs.length === 1) return rowOf(run, points.length > 0 ? points : undefined, answer);
     // A recommendation whose points were not told apart is the text of none of several rows.
     return rowOf(run, answer.points.length === 1 ? [] : points, answer);
@@ -86,6 +88,11 @@ export function rowOf(
   const decision: DecisionAnnotation = {
     ...decisionAt(passages, whole, answer, motions),
     joined,
+    verdicts: run.map(({ verdict: { start, end }, proposals }) => ({
+      start,
+      end,
+      points: operative?.length ? pointsOf(proposals) : [],
+    })),
     ...(operative && { operative }),
     // A member's amendment that disposes of a point is more than a step.
     ...(clauses.some(({ isCarried }) => isCarried) && { kind: 'business' }),
