@@ -81,11 +81,6 @@ it.each<[Code, string, string[]]>([
     ['rejected', 'adopted'],
   ],
   [
-    'de',
-    'Der Bauausschuss empfiehlt, den Antrag abzulehnen.\n!Beschluss:\nDer Gemeinderat folgt der Beschlussempfehlung des Bauausschusses.',
-    ['rejected'],
-  ],
-  [
     'sv',
     '!Beslut\nStyrelsen beslutar:\n1. Internbudgeten för 2025 antas.\n2. Beslutet översänds till kommunstyrelsen.',
     ['adopted'],
@@ -116,6 +111,15 @@ it('takes a body’s own proposal to a higher one for a decision, beside a minor
   ];
   const decisions = await decisionsIn(itemMinutes('sv', text.join('\n'), { metBy: 'Tekniska nämnden' }));
   expect(decisions.map(({ outcome }) => outcome)).toEqual(['recommended', 'adopted']);
+});
+
+it('refuses the motion in the title by following the advice to refuse it', async () => {
+  const text = [
+    'Der Bauausschuss empfiehlt, den Antrag abzulehnen.',
+    ...['!Beschluss:', 'Der Gemeinderat folgt der Beschlussempfehlung des Bauausschusses.'],
+  ];
+  const decisions = await decisionsIn(itemMinutes('de', text.join('\n'), { title: 'Antrag auf Tempo 30 am Hafen' }));
+  expect(decisions.map(({ outcome }) => outcome)).toEqual(['rejected']);
 });
 
 it('does not show advice that a member’s proposal has beaten as what was adopted', async () => {

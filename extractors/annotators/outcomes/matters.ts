@@ -34,7 +34,7 @@ export function matterRows(answer: Answer): DecisionAnnotation[] | undefined {
   const isList = (entries[0]?.start ?? Infinity) - text.start <= maxMarkLength;
   const matters =
     (isList && listedMatters(entries, segmented)) ||
-    (found.length === 1 && isLearned(answer) && captionedMatters(answer));
+    (found.length <= 1 && isLearned(answer) && captionedMatters(answer));
   if (!matters) return undefined;
   const rows = matters.map((verdict) =>
     rowOf([{ verdict, proposals: [{ reading: verdict.clause?.meaning ?? 'unknown' }] }], [], answer),

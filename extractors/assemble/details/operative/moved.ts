@@ -48,7 +48,7 @@ export function motionBefore(place: Search): Span[] {
   const all = recent.filter((each) => putsMotion(each, place) || (opensList(each) && hasCue(moving, folded, each)));
   const named = all.filter((each) => namesMover(each, place));
   const [motion, other] = named.length > 0 ? named : all;
-  if (!motion) return unmovedMotion(place) ?? motionInTitle(place);
+  if (!motion) return unmovedMotion(place) ?? (refusalAdvised(place).length > 0 ? [] : motionInTitle(place));
   if (other || differsInSums(motion, place)) return [];
   if (hasCue(amendments, folded, { start: motion.end, end: hull(place.passages).end })) return [];
   return opensList(motion) ? listIn({ start: motion.end, end: before.end }, place) : [motion];

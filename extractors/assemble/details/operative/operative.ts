@@ -34,8 +34,6 @@ interface Preference {
   readonly restatedShare?: number;
   /** Where the words are marked, it may narrow them to the points that were agreed, or leave out their lead-in. */
   readonly narrowsMarks?: boolean;
-  /** It also stands where only the item's title is marked. */
-  readonly outranksTitle?: boolean;
 }
 
 const referred = { restatedShare: 0.7, narrowsMarks: true } as const;
@@ -48,7 +46,7 @@ const preferences: Readonly<Record<string, Preference>> = {
   earlierRecommendation: { find: earlierRecommendation, ...referred },
   labelledSection: { find: labelledSection, ...referred },
   motionBefore: { find: motionBefore, ...referred },
-  refusalAdvised: { find: refusalAdvised, ...referred, outranksTitle: true },
+  refusalAdvised: { find: refusalAdvised, ...referred },
   // What its source or the tagger marks, with its lead-in
   markedText: { find: markedText, restatedShare: 0.6, narrowsMarks: true },
   // A motion or a labelled proposal anywhere in the item
@@ -71,13 +69,12 @@ export function operativeOf(place: Place, sources: Sources): DecisionPart[] {
     const points = marked.map((each) => partAt(marked.length > 1 ? withNumber(each, place) : each, place));
     return points.every((each) => isRestated([each], place, referred.restatedShare)) ? [] : points;
   }
-  for (const { find, restatedShare, narrowsMarks, outranksTitle } of Object.values(preferences)) {
+  for (const { find, restatedShare, narrowsMarks } of Object.values(preferences)) {
     if (marked.length > 0 && !narrowsMarks) break;
     const found = withWholeTable(find(search), search).map((each) => ('text' in each ? each : partAt(each, place)));
     const parts = find === markedText ? found : found.filter(({ evidence }) => isMatter(evidence, place));
     if (parts.length === 0 || (restatedShare && isRestated(parts, place, restatedShare))) continue;
-    const kept = outranksTitle ? marked.filter((each) => sharedLength([each], [place.segment.title]) === 0) : marked;
-    if (kept.length === 0 || parts.some(({ evidence }) => sharedLength(evidence, marked) > 0)) return parts;
+    if (marked.length === 0 || parts.some(({ evidence }) => sharedLength(evidence, marked) > 0)) return parts;
   }
   return [];
 }
