@@ -22,8 +22,9 @@ export function joinJustified<R extends Row>(page: PageModel, rows: readonly R[]
     if (row.lines.length < 2) return row;
     const words = row.lines.flatMap((line) => line.words);
     const gaps = gapsOf({ words });
+    const isInside = isInsideSentence(row, rows[i - 1], rows[i + 1]);
     // The first gap may be the tab after a list mark.
-    if (!areAlike(gaps.slice(1), t.justifiedGap)) return row;
+    if (!isInside && !areAlike(gaps.slice(1), t.justifiedGap)) return row;
     const line = lineOf(page, wordsOfLines(row.lines));
     const fillsPage =
       full.length >= t.justifiedSample &&
@@ -31,7 +32,7 @@ export function joinJustified<R extends Row>(page: PageModel, rows: readonly R[]
       Math.abs(right(line.box) - to) < t.indentPt &&
       gaps.length >= t.justifiedSample &&
       areAlike(gaps, t.justifiedGap);
-    const isText = fillsPage || (isInParagraph(line, rows[i - 1], rows[i + 1], full) && !isRuled(page, line));
+    const isText = fillsPage || ((isInside || isInParagraph(line, rows[i - 1], rows[i + 1], full)) && !isRuled(page, line));
     return isText ? { ...row, lines: [line] } : row;
   });
 }
@@ -58,6 +59,17 @@ function isInParagraph(line: Line, above: Row | undefined, below: Row | undefine
   if (before && isNeighbour(before) && endsAlike(before) && !/[.:!?]$/u.test(before.text)) return true;
   const [after, beside] = below?.lines ?? [];
   return gaps.length > 1 && after !== undefined && !beside && isNeighbour(after) && !/[.:!?]$/u.test(line.text);
+}
+
+/** However uneven its gaps: the line above runs across them all, and one sentence goes on from there to the line below. */
+function isInsideSentence({ lines }: Row, above: Row | undefined, below: Row | undefined): boolean {
+  const [first, last, before] = [lines[0], lines.at(-1), proseOf(above)];
+  const [after, beside] = below?.lines ?? [];
+  if (!first || !last || !before || !after || beside || right(before.box) < right(last.box) - t.hangPt) return false;
+  const isNeighbour = ({ box, baseline }: Line): boolean =>
+    Math.abs(box[0] - first.box[0]) < t.indentPt && Math.abs(baseline - first.baseline) < t.cellLineEm * first.size;
+  const goesOn = [before, last].every(({ text }) => !/[.:;!?]$/u.test(text)) && /^\p{Ll}{2}/u.test(after.text);
+  return goesOn && isNeighbour(before) && isNeighbour(after);
 }
 
 /** A bullet or number, which is followed by a tab rather than a space. */

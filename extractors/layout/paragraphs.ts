@@ -285,5 +285,7 @@ export function goesOnOverBreak(
   if (completes(last, line, rightEdge)) return true;
   if (opensEntry(line.text) || isFilledUp(above.text) || opensFilled(line.text)) return false;
   if (/^\p{Ll}/u.test(line.text)) return isFull(above, line, rightEdge) || !endsSentence(above.text);
+  // "Carried" at the right margin reaches the edge without filling its line.
+  if (above.box[0] - line.box[0] > t.flushRightWidths * above.box[2]) return false;
   return isFull(above, line, rightEdge) && !endsSentence(above.text) && !isSetApart(line, above);
 }

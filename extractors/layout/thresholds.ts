@@ -43,6 +43,8 @@ export const layoutThresholds = {
   /** A label in bold beside a text has at most so many words; so many words make a line of prose. */
   labelWords: 4,
   proseWords: 4,
+  /** A line that is indented by so many times its width is set to the right margin. */
+  flushRightWidths: 3,
   /** Lines this wide (em) that end so near to each other (points) are set to one edge; ragged ones seldom meet it. */
   justifiedEm: 18,
   sameEndPt: 1,

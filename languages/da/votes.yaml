@@ -33,7 +33,8 @@ beside:
       (ved|efter) … (afstemning|håndsoprækning|kampvalg) … <adopted>, '<adopted> med # stemme*',
       '<adopted> (som|til) [*] * med # stemme*', alle stemte for]
 held: [stemte for, stemmer for, stemmer imod, stemte imod, stemmer mod, undlod at stemme, for stemte, imod stemte,
-  et flertal, bestyrelsens flertal, med stemmerne, blankt, '(for|stemte) og # imod', stort flertal, sat til afstemning]
+  et flertal, bestyrelsens flertal, med stemmerne, blankt, '(for|stemte) og # imod', stort flertal, sat til afstemning,
+  '\(*\) (undlod|undlader) at tage stilling']
 tallyLeads: [afstemning, afstemningsresultat*, der blev stemt om, stemmerne fordelte sig, antal stemmer, i alt afgivet,
   afgivne stemmer, resultatet af afstemningen, afstemningen gav]
 majorities:
@@ -105,7 +106,7 @@ options:
   - absent: [fraværende, ikke til stede]
 letters: []
 spoken:
-  - abstain: [undlod at stemme, stemte hverken for eller imod, undlader at stemme]
+  - abstain: [undlod at stemme, stemte hverken for eller imod, undlader at stemme, (undlod|undlader) at tage stilling]
   - no: [stemte imod, stemte mod, stemmer imod, stemte nej, (stemte|stemmer) (derimod|dog imod|dog mod),
       har stemt (imod|mod|nej)]
   - blank: [stemte blankt]

@@ -145,12 +145,12 @@ testFacts([
       ['Motion by Voss to repair the library roof this summer, before the rain. Second by Councillor Nandy.'],
     ],
     [
-      ['Voss moved to give the repair of the roof to', '', 'Harbour Builders for $9,000.', '', 'Motion carried 4-2.'],
-      ['Voss moved to give the repair of the roof to Harbour Builders for $9,000.'],
+      ['Voss moved to give the repair of the library roof to', 'Harbour Builders for $9,000.', '', 'Motion carried 4-2.'],
+      ['Voss moved to give the repair of the library roof to Harbour Builders for $9,000.'],
     ],
     [
-      ['The Council resolved to give the repair of the library roof to Harbour', '', 'Builders of Port Alder for $9,000.'],
-      ['The Council resolved to give the repair of the library roof to Harbour Builders of Port Alder for $9,000.'],
+      ['The Council resolved to give the repair of the roof to Harbour', 'Builders of Port Alder for $9,000.'],
+      ['The Council resolved to give the repair of the roof to Harbour Builders of Port Alder for $9,000.'],
     ],
     [
       [...moved('M. Voss', 'P. Nandy', 'Resolved that the repair of the library roof be given to the builders whom the', 'City         and           PUC            have          chosen', 'together, and that it be done this summer.'), '!Carried'],

@@ -70,12 +70,10 @@ function isBroken(text: string, before: Span, sentence: Span, lexicon: Lexicon):
   const last = /(?<![\p{L}.])\p{Ll}{1,6}$/u.exec(text.slice(Math.max(before.start, before.end - 7), before.end))?.[0];
   const near = /^\s{0,3}$/u.test(text.slice(before.end, sentence.start));
   if (/^\p{Lu}\p{Ll}{2,16}\s?:\s/u.test(text.slice(sentence.start, sentence.start + 24))) return false;
-  return (
-    near &&
-    last !== undefined &&
-    functionWords(lexicon).has(last) &&
-    wordCount(text, before.start, before.end) >= t.brokenWords
-  );
+  if (!near || last === undefined || !functionWords(lexicon).has(last)) return false;
+  // "… the roof. Second by⏎Holm.": a few words are a heading or a cell only if they are all of their line.
+  const isShortEnd = text[before.start - 1] === ' ' && lexicon.language.general.leadingWords.includes(last);
+  return isShortEnd || wordCount(text, before.start, before.end) >= t.brokenWords;
 }
 
 /** "The Council considered the quote RESOLVED: That …": an uppercase resolution keyword starts a new sentence. */

@@ -12,6 +12,7 @@ import { entryIsDecision, onlyItemKeepsDecisions } from './entries.ts';
 import { endsWithItem, resultHasSubject, rulesGiveEdges, sentenceIsWhole } from './extents.ts';
 import { proposalHasGrounds } from './grounds.ts';
 import { itemHasVerdict, labelConvention, ownResolutionCounts, voteImpliesDecision } from './implied.ts';
+import { lineBreakEndsNoSentence } from './line-breaks.ts';
 import { allLinked } from './links.ts';
 import { motionConventions, oneDecisionPerMotion } from './motions/one-decision.ts';
 import { otherGrantIsDecided } from './other-grants.ts';
@@ -42,6 +43,7 @@ export const decisionConstraints: Constraints<UnlinkedDecision, DecisionContext>
   // Where it starts and ends
   rulesGiveEdges,
   sentenceIsWhole,
+  lineBreakEndsNoSentence,
   entryIsDecision,
   endsWithItem,
   // One decision for each motion
