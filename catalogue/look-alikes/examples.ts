@@ -114,8 +114,8 @@ function decidedDispute(
 function amountExamples(db: DatabaseSync, decision: Example, before: FactValues, changed: FactValues): Example[] {
   const printed = [before, ...(before.operative ?? [])].map(({ text }) => text).join('\n');
   const query = `SELECT a.verbatim FROM amounts a JOIN decisions d ON d.id = a.decision JOIN items i ON i.id = d.item
-    WHERE i.meeting = ?1 AND d.text = ?2 AND a.value = ?3 UNION ALL SELECT a.verbatim FROM item_amounts a
-    JOIN decisions d ON d.item = a.item JOIN items i ON i.id = d.item WHERE i.meeting = ?1 AND d.text = ?2 AND a.value = ?3`;
+    WHERE i.meeting = ?1 AND d.text IN (?2, ?2 || ' …') AND a.value = ?3 UNION ALL SELECT a.verbatim FROM item_amounts a
+    JOIN decisions d ON d.item = a.item JOIN items i ON i.id = d.item WHERE i.meeting = ?1 AND d.text IN (?2, ?2 || ' …') AND a.value = ?3`;
   return (changed.amounts ?? []).flatMap(({ value, kind }): Example[] => {
     const earlier = before.amounts?.find((amount) => amount.value === value);
     const [row] = rowsOf<{ verbatim: string }>(db, query, decision.document, decision.text, value);

@@ -1,6 +1,7 @@
 // Builds the rows of an item's decisions and votes, and of their details.
 
 import { isConfirmed } from '#schemas/confirmation.ts';
+import { withCutsMarked } from '#schemas/cut-quotes.ts';
 import { kindOf } from '#schemas/decision.ts';
 import type { Amount, Decision, Item, Vote } from '#schemas/record.ts';
 import { decisionMeasures, measureKindOf } from '../links/measures.ts';
@@ -29,7 +30,8 @@ export function decisionRows(
   subject: Item = item,
 ): DecisionRow[] {
   const measures = decisionMeasures({ ...item, title: subject.title }, language);
-  return item.decisions.map((decision, index) => ({
+  const marked = item.decisions.map((decision) => withCutsMarked(decision, item));
+  return marked.map((decision, index) => ({
     id: ids.of(decision.id),
     item: ids.of(item.id),
     position: index + 1,

@@ -25,7 +25,7 @@ export const decisions = table({
     item: owner('items', 'the item'),
     position: column('integer', '1, 2, … in printed order'),
     number: optional('text', 'decision or resolution number, as printed'),
-    text: column('text', 'as printed'),
+    text: column('text', 'as printed; it ends in ` …` if the sentence goes on'),
     outcome: column(
       'text',
       '`adopted`, `adopted-amended`, `rejected`, `postponed`, `referred`, `returned`, `withdrawn`, `noted`, `recommended`, `elected`, `no-decision`, `unknown`',

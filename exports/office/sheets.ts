@@ -79,7 +79,7 @@ const decisionCells = perItem(
   (decision, language, item) => {
     const votes = item.votes.filter(({ id }) => decision.votes.includes(id));
     return [
-      decisionText(decision),
+      decisionText(decision, item),
       decision.outcome === 'unknown' ? null : outcomeLabels[language][decision.outcome],
       Math.round(decision.confidence * 100),
       ...countsOf(decidingVote(decision.outcome, votes)),
@@ -127,7 +127,10 @@ export const sheets: readonly Sheet[] = [
     ],
     rows: perItem(
       (item) => [item],
-      ({ decisions, attachments }) => [lines(decisions.map(decisionText)), lines(attachments.map(({ name }) => name))],
+      ({ decisions, attachments, sections }) => [
+        lines(decisions.map((each) => decisionText(each, { sections }))),
+        lines(attachments.map(({ name }) => name)),
+      ],
     ),
   },
   {

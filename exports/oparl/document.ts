@@ -121,7 +121,9 @@ function agendaItemOf(
     ...(last && uncertainFacts({ ...record, items: [item] }).has(last.id) && { 'minutebook:uncertainResult': true }),
     ...(last && { 'minutebook:decisionKind': kindOf(last) }),
     ...(last?.topic && { 'minutebook:topic': last.topic }),
-    ...(decisions.length === 0 ? {} : { resolutionText: decisions.map(decisionText).join('\n\n') }),
+    ...(decisions.length === 0
+      ? {}
+      : { resolutionText: decisions.map((each) => decisionText(each, item)).join('\n\n') }),
     ...auxiliaryFiles(attachments, own, record, addresses),
     ...(item.references.length === 0 ? {} : { keyword: item.references }),
   };

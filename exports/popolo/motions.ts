@@ -64,7 +64,7 @@ function decisionMotion(
     classification: 'decision',
     kind: kindOf(decision),
     ...(decision.topic && { topic: decision.topic }),
-    text: decisionText(decision),
+    text: decisionText(decision, item),
     date: start,
     requirement: null,
     result: decision.outcome,

@@ -129,7 +129,7 @@ export function searchDocument(record: MinutesRecord, item: Item, linked?: FeedM
     caseNumber: item.caseNumber,
     references: item.references,
     text: item.sections.map(sectionText).join('\n\n'),
-    decisions: item.decisions.map(decisionText),
+    decisions: item.decisions.map((each) => decisionText(each, item)),
     ...outcomeFields(record, item, linked),
     yes: counted?.yes ?? null,
     no: counted?.no ?? null,

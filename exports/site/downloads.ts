@@ -34,14 +34,14 @@ const tables = {
   decisions: {
     columns: ['item_number', 'item_title', 'case_number', 'outcome', 'text', 'kind', 'topic'],
     rows: ({ items }: MinutesRecord): [string, ...Cell[]][] =>
-      items.flatMap(({ id, number, title, caseNumber, decisions }) =>
+      items.flatMap(({ id, number, title, caseNumber, decisions, sections }) =>
         decisions.map((one): [string, ...Cell[]] => [
           id,
           number,
           title,
           caseNumber,
           one.outcome,
-          decisionText(one),
+          decisionText(one, { sections }),
           kindOf(one),
           one.topic ?? null,
         ]),

@@ -68,7 +68,9 @@ export function entriesOf(site: Site, meeting: Meeting, hasPdf: boolean): Entry[
         (part) => part !== caseNumber,
       ),
       [
-        ...decisions.flatMap((one) => decisionText(one).split('\n')).filter((line) => !repeatsTitle(line, title)),
+        ...decisions
+          .flatMap((one) => decisionText(one, { sections }).split('\n'))
+          .filter((line) => !repeatsTitle(line, title)),
         ...attachments.map(({ name }) => name),
         caseNumber,
       ],

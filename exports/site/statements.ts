@@ -41,19 +41,7 @@ export function shortened(text: string, length: number): string {
   return `${start.replace(/[,;:]?\s\S{0,40}$/, '')} …`;
 }
 
-/** SQL for the text of the item of the decision `x`. */
-export const printedText = '(SELECT group_concat(text, char(10) ORDER BY position) FROM sections WHERE item = x.item)';
-
-/** Marks a quotation that stops before its sentence does in the `printed` text, or before the list that it announces. */
-export function withEllipsis(text: string, printed: string | null): string {
-  if (/[.!?…][)"'’”»]?$/.test(text)) return text;
-  const end = text.split(/\s/).slice(-4).map(RegExp.escape).join('\\s');
-  const rests = Array.from((printed ?? '').matchAll(new RegExp(`${end}(.{0,3})`, 'gsu')), ([, rest = '']) => rest);
-  const goesOn = rests.length > 0 && rests.every((rest) => /^(?:[,;: \t]|\n\p{Ll}{2})/u.test(rest));
-  return goesOn || /[:,;]$/.test(text) ? `${text} …` : text;
-}
-
-const letters = (text: string): string => text.replaceAll(/[\s.]/g, '');
+const letters = (text: string): string => text.replaceAll(/[\s.…]/g, '');
 
 /** Whether a text says no more than a title that is shown whole. */
 export const repeatsTitle = (text: string, title: string): boolean =>

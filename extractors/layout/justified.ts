@@ -32,7 +32,8 @@ export function joinJustified<R extends Row>(page: PageModel, rows: readonly R[]
       Math.abs(right(line.box) - to) < t.indentPt &&
       gaps.length >= t.justifiedSample &&
       areAlike(gaps, t.justifiedGap);
-    const isText = fillsPage || ((isInside || isInParagraph(line, rows[i - 1], rows[i + 1], full)) && !isRuled(page, line));
+    const isText =
+      fillsPage || ((isInside || isInParagraph(line, rows[i - 1], rows[i + 1], full)) && !isRuled(page, line));
     return isText ? { ...row, lines: [line] } : row;
   });
 }

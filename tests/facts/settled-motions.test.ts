@@ -70,16 +70,49 @@ testFacts([
     [[...spoken, ...amended, 'Motion carried.', '', 'Motion passed as amended, 4-2.'], both],
     [[...spoken, ...amended, 'The motion as amended carried 4-2.'], ['2 business adopted-amended Voss 4-2']],
     [[...spoken, ...amended, 'Motion carried as amended 4-2.'], ['2 business adopted-amended Voss 4-2']],
-    [[...roof, 'Amendment:', ...slate, '!Carried', '', 'Motion as Amended', '', 'For: 4', 'Against: 2', '', '!Carried'], both],
+    [
+      [
+        ...roof,
+        'Amendment:',
+        ...slate,
+        '!Carried',
+        '',
+        'Motion as Amended',
+        '',
+        'For: 4',
+        'Against: 2',
+        '',
+        '!Carried',
+      ],
+      both,
+    ],
     [[...roof, 'Amendment:', ...slate, '!Carried', '', 'For: 4', 'Against: 2', '', '!Carried as Amended'], both],
     [[...roof, 'For: 4', 'Against: 2', '', '!Carried as Amended', '', 'Amendment:', ...slate, '!Carried'], both],
     [[...roof, 'Amendment:', ...slate, '!Carried', '', '!Carried as Amended (4 to 2)'], both],
     [
-      [...roof, 'Amendment:', ...slate, '!Carried', '', 'Motion as amended:', ...moved('M. Voss', 'P. Nandy', 'Resolved that the library roof be repaired this summer in slate.'), 'For: 4', 'Against: 2', '', '!Carried'],
+      [
+        ...roof,
+        'Amendment:',
+        ...slate,
+        '!Carried',
+        '',
+        'Motion as amended:',
+        ...moved('M. Voss', 'P. Nandy', 'Resolved that the library roof be repaired this summer in slate.'),
+        'For: 4',
+        'Against: 2',
+        '',
+        '!Carried',
+      ],
       ['2 step adopted Webb', '2 business adopted-amended Voss 4-2'],
     ],
     [
-      [...spoken, ...amended, 'The amendment carried.', '', 'Voss moved to approve the motion as amended, seconded by Nandy. Motion carried 4-2.'],
+      [
+        ...spoken,
+        ...amended,
+        'The amendment carried.',
+        '',
+        'Voss moved to approve the motion as amended, seconded by Nandy. Motion carried 4-2.',
+      ],
       ['2 step adopted Webb', '2 business adopted-amended Voss 4-2'],
     ],
   ]),
@@ -97,27 +130,51 @@ testFacts([
       ['2 business rejected Voss', '2 business adopted Webb'],
     ],
     [
-      ['Voss moved to repair the roof. Motion failed for lack of a second. Webb moved to', 'sell the library, seconded by Crane. Motion carried 4-2.'],
+      [
+        'Voss moved to repair the roof. Motion failed for lack of a second. Webb moved to',
+        'sell the library, seconded by Crane. Motion carried 4-2.',
+      ],
       ['2 business rejected', '2 business adopted Webb 4-2'],
     ],
     [
-      ['Motion by Voss to repair the roof. Second by Nandy. Motion failed 2-4. Motion by', 'Webb to sell the library. Second by Crane. Motion carried 4-2.'],
+      [
+        'Motion by Voss to repair the roof. Second by Nandy. Motion failed 2-4. Motion by',
+        'Webb to sell the library. Second by Crane. Motion carried 4-2.',
+      ],
       ['2 business rejected Voss 2-4', '2 business adopted Webb 4-2'],
     ],
     [
-      ['A motion to repair the roof failed 2-4. Webb moved to sell the library, seconded', 'by Crane. Motion carried 4-2.'],
+      [
+        'A motion to repair the roof failed 2-4. Webb moved to sell the library, seconded',
+        'by Crane. Motion carried 4-2.',
+      ],
       ['2 business rejected 2-4', '2 business adopted Webb 4-2'],
     ],
     [
-      ['A motion was made to repair the roof. The motion failed 2-4.', '', ...moved('C. Webb', 'E. Crane', 'Resolved that the library be sold.'), '!Carried'],
+      [
+        'A motion was made to repair the roof. The motion failed 2-4.',
+        '',
+        ...moved('C. Webb', 'E. Crane', 'Resolved that the library be sold.'),
+        '!Carried',
+      ],
       ['2 business rejected 2-4', '2 business adopted Webb'],
     ],
     [
-      ['Resolved that the library roof be repaired this summer.', '', '!Defeated', '', ...moved('C. Webb', 'E. Crane', 'Resolved that the library be sold.'), '!Carried'],
+      [
+        'Resolved that the library roof be repaired this summer.',
+        '',
+        '!Defeated',
+        '',
+        ...moved('C. Webb', 'E. Crane', 'Resolved that the library be sold.'),
+        '!Carried',
+      ],
       ['2 business rejected', '2 business adopted Webb'],
     ],
     [
-      ['Motion by Voss to repair the roof. Motion failed, no second.', 'Motion by Webb, second by Crane, to sell the library. Motion carried 4-2.'],
+      [
+        'Motion by Voss to repair the roof. Motion failed, no second.',
+        'Motion by Webb, second by Crane, to sell the library. Motion carried 4-2.',
+      ],
       ['2 business rejected', '2 business adopted Webb 4-2'],
     ],
   ]),
@@ -141,11 +198,21 @@ testFacts([
       ['Motion by Voss to repair the library roof. Second by Nandy.'],
     ],
     [
-      ['Motion by Voss to repair the library roof this summer, before the rain. Second by', '', 'Councillor Nandy.', 'Motion carried 4-2.'],
+      [
+        'Motion by Voss to repair the library roof this summer, before the rain. Second by',
+        '',
+        'Councillor Nandy.',
+        'Motion carried 4-2.',
+      ],
       ['Motion by Voss to repair the library roof this summer, before the rain. Second by Councillor Nandy.'],
     ],
     [
-      ['Voss moved to give the repair of the library roof to', 'Harbour Builders for $9,000.', '', 'Motion carried 4-2.'],
+      [
+        'Voss moved to give the repair of the library roof to',
+        'Harbour Builders for $9,000.',
+        '',
+        'Motion carried 4-2.',
+      ],
       ['Voss moved to give the repair of the library roof to Harbour Builders for $9,000.'],
     ],
     [
@@ -153,16 +220,44 @@ testFacts([
       ['The Council resolved to give the repair of the roof to Harbour Builders of Port Alder for $9,000.'],
     ],
     [
-      [...moved('M. Voss', 'P. Nandy', 'Resolved that the repair of the library roof be given to the builders whom the', 'City         and           PUC            have          chosen', 'together, and that it be done this summer.'), '!Carried'],
-      ['Resolved that the repair of the library roof be given to the builders whom the City and PUC have chosen together, and that it be done this summer.'],
+      [
+        ...moved(
+          'M. Voss',
+          'P. Nandy',
+          'Resolved that the repair of the library roof be given to the builders whom the',
+          'City         and           PUC            have          chosen',
+          'together, and that it be done this summer.',
+        ),
+        '!Carried',
+      ],
+      [
+        'Resolved that the repair of the library roof be given to the builders whom the City and PUC have chosen together, and that it be done this summer.',
+      ],
     ],
     [
-      [...moved('M. Voss', 'P. Nandy', 'Resolved that the repair be given       to the builders whom the City and', 'the library board have chosen       together, for a price of $9,000,', 'and that it be done this summer.'), '!Carried'],
-      ['Resolved that the repair be given to the builders whom the City and the library board have chosen together, for a price of $9,000, and that it be done this summer.'],
+      [
+        ...moved(
+          'M. Voss',
+          'P. Nandy',
+          'Resolved that the repair be given       to the builders whom the City and',
+          'the library board have chosen       together, for a price of $9,000,',
+          'and that it be done this summer.',
+        ),
+        '!Carried',
+      ],
+      [
+        'Resolved that the repair be given to the builders whom the City and the library board have chosen together, for a price of $9,000, and that it be done this summer.',
+      ],
     ],
     [
-      ['The Council resolved that the repair of the library roof be given to the firm of', 'Holm and Sons, for the price of            $9,000 plus           HST', 'as quoted, and that it be done this summer.'],
-      ['The Council resolved that the repair of the library roof be given to the firm of Holm and Sons, for the price of $9,000 plus HST as quoted, and that it be done this summer.'],
+      [
+        'The Council resolved that the repair of the library roof be given to the firm of',
+        'Holm and Sons, for the price of            $9,000 plus           HST',
+        'as quoted, and that it be done this summer.',
+      ],
+      [
+        'The Council resolved that the repair of the library roof be given to the firm of Holm and Sons, for the price of $9,000 plus HST as quoted, and that it be done this summer.',
+      ],
     ],
   ]),
 ]);

@@ -4,6 +4,7 @@ import pc from 'picocolors';
 import { uncertainFacts } from '#catalogue/uncertainty.ts';
 import { markedOutcome } from '#exports/labels.ts';
 import { moneyText } from '#exports/money.ts';
+import { withCutsMarked } from '#schemas/cut-quotes.ts';
 import type {
   Action,
   Attachment,
@@ -42,7 +43,7 @@ export function itemText(item: Item, record: MinutesRecord, withheld?: string): 
       .filter(({ id }) => item.participantIds?.includes(id))
       .map(({ name }) => fact(`${pc.dim('took part')} ${oneLine(name)}`)),
     ...item.decisions.flatMap((decision) => {
-      const [lead = '', ...parts] = decisionLines(decision);
+      const [lead = '', ...parts] = decisionLines(withCutsMarked(decision, item));
       return [
         fact(decisionText({ ...decision, text: lead }, uncertain.has(decision.id))),
         ...parts.map((part) => below(cut(printable(part)))),

@@ -7,7 +7,7 @@ import { withPlainBullets } from '../pages/bullets.ts';
 import { type Html, html } from '../pages/html.ts';
 import { langOf } from '../pages/layout.ts';
 import { type ListedItem, listedDecisions, type Site } from '../pages/site.ts';
-import { isParagraph, printedText, repeatsTitle, shortened, shortTitle, withEllipsis } from '../statements.ts';
+import { isParagraph, repeatsTitle, shortened, shortTitle } from '../statements.ts';
 
 /** Characters of a decision in a list. Its item has the rest. */
 const maxText = 400;
@@ -30,20 +30,18 @@ export function decisionsOf(site: Site, { id, language }: Meeting): ListedDecisi
     text: string;
     operative: string | null;
     title: string;
-    printed: string | null;
   }>(
     site.archive.db,
-    `SELECT x.item, x.outcome, x.text, x.operative, ${subjectTitle} AS title, ${printedText} AS printed
+    `SELECT x.item, x.outcome, x.text, x.operative, ${subjectTitle} AS title
       FROM ${listedDecisions} WHERE i.meeting = ? ORDER BY i.position, x.position`,
     id,
-  ).flatMap(({ item: itemId, outcome, text, operative, title, printed }) => {
+  ).flatMap(({ item: itemId, outcome, text, operative, title }) => {
     const item = items.get(itemId);
     if (item === undefined) return [];
     // The link has only the start of a title that is a paragraph.
     const subject = operative ?? (text.length <= maxBare && isParagraph(title) ? title : null);
     const [own, referred] = [repeatsTitle(text, item.title) ? null : text, subject].map(
-      (part) =>
-        part && shortened(withPlainBullets(withEllipsis(part, printed).split('\n'), language).join(' '), maxText),
+      (part) => part && shortened(withPlainBullets(part.split('\n'), language).join(' '), maxText),
     );
     return { item: { ...item, title: shortTitle(title) }, outcome, text: [own, referred].filter(Boolean).join(' — ') };
   });

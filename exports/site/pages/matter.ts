@@ -5,7 +5,7 @@ import type { Outcome } from '#schemas/record.ts';
 import { type Body, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { ownAnchors, paths } from '../paths.ts';
-import { printedText, repeatsTitle, shortTitle, withEllipsis } from '../statements.ts';
+import { repeatsTitle, shortTitle } from '../statements.ts';
 import { keyOf } from '../version.ts';
 import { type Html, html, joined } from './html.ts';
 import { bodyLabel, kindLabel, langOf, operativeText, outcomeBadges, page, sourceLabel } from './layout.ts';
@@ -101,7 +101,7 @@ interface Step {
 export function stepRenderer(site: Site): { item(step: Step, root: string): Html; step(step: Step): Html } {
   const { text, archive } = site;
   const decisionsOf = archive.db.prepare(
-    `SELECT text, operative, outcome, ${printedText} AS printed FROM decisions x WHERE item = ? ORDER BY position`,
+    'SELECT text, operative, outcome FROM decisions WHERE item = ? ORDER BY position',
   );
   const itemOf = ({ item: id, meeting }: Step, root: string): Html => {
     const item = site.itemsOf(meeting.id).find((one) => one.id === id);
@@ -111,7 +111,7 @@ export function stepRenderer(site: Site): { item(step: Step, root: string): Html
       (
         row,
       ) => html`<div class="decision"><p class="label"><strong>${text.decision}</strong> ${outcomeBadges(site, [row.outcome as Outcome])} ${sourceLabel(site, meeting)}</p>
-<div class="text" ${langOf(meeting)}>${!repeatsTitle(String(row.text), item.title) && paragraphs(withEllipsis(String(row.text), textOrNull(row.printed)).split('\n'), meeting)}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
+<div class="text" ${langOf(meeting)}>${!repeatsTitle(String(row.text), item.title) && paragraphs(String(row.text).split('\n'), meeting)}</div>${operativeText(site, meeting, textOrNull(row.operative)?.split('\n') ?? [])}</div>`,
     );
     return html`<p><a href="${root}${item.link}" ${langOf(meeting)}>${joined([item.number, item.title], ' ')}</a></p>${decisions}`;
   };

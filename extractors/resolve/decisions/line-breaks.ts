@@ -51,7 +51,9 @@ function isWrapped(block: Block, next: Block, { lexicon: { language } }: Segment
     below.baseline - above.baseline < layoutThresholds.linePitchEm * above.size &&
     Math.abs(below.box[0] - above.box[0]) < layoutThresholds.indentPt;
   const word = lastWordOf(block);
-  const endsOpen = (word.length <= maxLinkLength && language.general.functionWords.includes(word)) || /^\p{Lu}\p{Ll}{1,30}$/u.test(word);
+  const endsOpen =
+    (word.length <= maxLinkLength && language.general.functionWords.includes(word)) ||
+    /^\p{Lu}\p{Ll}{1,30}$/u.test(word);
   const opensSentence = language.general.functionWords.includes(below.words[0]?.word.text.toLowerCase() ?? '');
   return isDirectly && endsOpen && !opensSentence && above.words.length >= decisionThresholds.fullLineWords;
 }
