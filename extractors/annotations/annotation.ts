@@ -115,6 +115,8 @@ export interface DecisionAnnotation extends ItemClaim {
   /** The vote on its own motion, and those on the other motions of its item. */
   readonly vote?: Span | undefined;
   readonly otherVotes?: readonly Span[] | undefined;
+  /** Who put its motion, if its item has several. */
+  readonly movers?: Movers | undefined;
   /** It is a verdict on points of a recommendation, or on one of several matters. The votes in this text are its own. */
   readonly answer?: Span | undefined;
   /** The verdicts that its row joins, each with its points. A reviewer can divide it between them. */
@@ -123,6 +125,11 @@ export interface DecisionAnnotation extends ItemClaim {
   readonly doubtful?: boolean | undefined;
   /** Equal to that of its vote. Without it, the nearest vote is taken. */
   readonly link?: number | undefined;
+}
+
+export interface Movers {
+  readonly mover: Span;
+  readonly seconder?: Span;
 }
 
 /** Whatever is omitted is parsed from the text. */

@@ -2,6 +2,7 @@
 
 import { type Annotation, passagesOf, reject } from '../annotations/annotation.ts';
 import { ruleAnnotations } from '../annotations/merge.ts';
+import { decided } from '../annotations/outcome-table.ts';
 import { itemIndexAt, itemSpan, sharedLength } from '../annotations/spans.ts';
 import type { Annotated } from '../assemble/draft.ts';
 import { outlineOf } from '../assemble/outline.ts';
@@ -22,7 +23,7 @@ export function reread(before: Segmented, input: Annotated): Annotated {
   });
   return withMore(input, [
     ...outdated.map((each) => reject(each, 'rules')),
-    ...found,
+    ...found.map((each) => (each.role === 'decision' && each.proposal ? decided(each, each.proposal) : each)),
     ...attachmentAnnotations(outline),
   ]);
 }

@@ -16,6 +16,7 @@ import {
   ruleOf,
   type VoteAnnotation,
 } from '../annotations/annotation.ts';
+import { expectedOutcome } from '../annotations/expected-outcome.ts';
 import { merge, ruleAnnotations } from '../annotations/merge.ts';
 import { hull, overlap, overlapIndex, sameSpan, sharedLength, united } from '../annotations/spans.ts';
 import type { Segmented } from '../outline/model.ts';
@@ -125,7 +126,7 @@ function decision(
     ...{ under, number, link, ...(isKept && { passages }), ...(isSame && operative && { operative }) },
     ...(isSame && motionWords && { motionWords }),
     ...own,
-    ...(outcome === lower.outcome && outcome !== stated?.outcome && { outcomeWords }),
+    ...(outcome === expectedOutcome(lower) && outcome !== stated?.outcome && { outcomeWords }),
   };
 }
 

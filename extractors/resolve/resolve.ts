@@ -1,4 +1,5 @@
 // Chooses the facts of a meeting among the candidates of the network and the rules, one role after the other.
+
 import { type Annotation, meetingFields, rejectOthers } from '../annotations/annotation.ts';
 import type { SourceNotes } from '../assemble/facts.ts';
 import { isAccepted, type Tagging } from '../tagger/decode/choice.ts';
@@ -10,6 +11,7 @@ import { resolveFields } from './fields.ts';
 import { resolveHeadings } from './headings/headings.ts';
 import { atTheirItems } from './headings/listed.ts';
 import { admitted, withRegions } from './regions/admission.ts';
+import { withOwnMovers } from './votes/motions.ts';
 import { resolveVotes, untalliedVotes } from './votes/votes.ts';
 
 const factRoles = ['heading', 'decision', 'vote', 'attendee', 'attachment', ...meetingFields] as const;
@@ -23,11 +25,16 @@ export function resolve(given: Tagging): Annotation[] {
   const votes = admitted(resolveVotes({ ...outlined, attendees: attendees.facts }), tagging);
   const decisions = admitted(resolveDecisions({ ...outlined, votes: votes.facts }), tagging);
   const moved = untalliedVotes(decisions.facts, { ...outlined, votes: votes.facts });
+  const { segmented, reading } = tagging.rules;
+  const settling = {
+    ...votes,
+    facts: withOwnMovers(votes.facts, decisions.facts, { segmented, context: reading.context }),
+  };
   const attachments = resolveAttachments(outlined);
   return [
     ...factRoles.map((role) => rejectOthers(role, 'tagger')),
     ...resolveFields(tagging),
-    ...[attendees, headings, decisions, votes, attachments].flatMap(({ facts, dropped }) => [...facts, ...dropped]),
+    ...[attendees, headings, decisions, settling, attachments].flatMap(({ facts, dropped }) => [...facts, ...dropped]),
     ...moved,
     ...resolveClosures(tagging),
   ];

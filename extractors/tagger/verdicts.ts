@@ -2,6 +2,7 @@
 
 import type { DecisionAnnotation, FactAnnotation, VoteAnnotation } from '../annotations/annotation.ts';
 import { passagesOf, ruleOf } from '../annotations/annotation.ts';
+import { expectedOutcome } from '../annotations/expected-outcome.ts';
 import { hull } from '../annotations/spans.ts';
 import type { Annotated } from '../assemble/draft.ts';
 import { maxLinkDistance } from '../assemble/placement.ts';
@@ -61,8 +62,7 @@ function verdictsAt(
     }
     case 'decision': {
       const words = outcomeAfter(annotation);
-      const { outcome = 'unknown' } = annotation;
-      return [{ ...whole, outcome, related: [...related(annotation), ...words] }];
+      return [{ ...whole, outcome: expectedOutcome(annotation), related: [...related(annotation), ...words] }];
     }
     case 'vote': {
       const { result = null, parts = {} } = annotation;

@@ -47,7 +47,8 @@ amendments: [amendment*, to amend, motion be amended, substitute motion, counter
 substitutes: [(substitute|alternative|alternate|replacement|superseding) (motion|proposal), 'as a substitute (,|to|that)', in substitution,
   'to substitute [a|the] motion', (offered|moved|made) a substitute, (counter-proposal|counterproposal|counter-motion|counter motion)]
 mainMotions: ['(main|original|substantive|principal|underlying|initial) (motion|proposal|proposition|resolution|question|recommendation)',
-  '(motion|proposal|resolution|ordinance) [,] as amended', amended (motion|proposal|resolution)]
+  '(motion|proposal|resolution|ordinance) [,] as amended', amended (motion|proposal|resolution),
+  (carried|carries|passed|passes) as amended]
 reconsidering: [reconsider*, re-consider*, revote, re-vote]
 shortSubject: the motion
 longSubjects: ['[a|an|this|that|his|her|their|the] [*] [*] (motion|proposal|proposition|recommendation) (to|that|by|for|from|of|on|made|moved|put)']

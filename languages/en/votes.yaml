@@ -113,7 +113,7 @@ counts: ['did not (pass|carry)[,] [\(]{tally}', '(roll call|voice|recorded) vote
   '(vote (result|results|was tied)|tied|voted [unanimously]|m/s/c* \({names}\))[:] [\(]{tally}',
   'vote (result|results)[:] {yes}/{no}', '(on|by|with) a {yes} to {no} (roll call|voice|recorded) vote',
   '(adopted|approved|carried|passed|accepted|amended|defeated|failed|postponed|tabled|referred) (\(|\[){yes} to {no}',
-  '(vote was|voted) {yes} to {no}', 'vote[:] {tally}',
+  'as amended[,|:] [\(]{tally}', '(vote was|voted) {yes} to {no}', 'vote[:] {tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated|vote) [unanimously] (\(|\[){tally}',
   '(carried|carries|passed|passes|failed|fails|lost|defeated)[;|,|:] {yes}(:|/){no}',
   '{yes} (yea|yeas|aye|ayes) [,|;|and|to] {no} (nay|nays|no|noes) [[,|;|and] {abstain} abst*]',

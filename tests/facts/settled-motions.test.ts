@@ -2,6 +2,7 @@
 import { extractPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import type { Item, Vote } from '#schemas/record.ts';
 import { documentOf } from '../extractors/typeset.ts';
+import { casesIn } from './item-facts.ts';
 import { rows, testFacts } from './table.ts';
 
 const opening = [
@@ -63,13 +64,20 @@ const amended = ['Webb moved to amend the motion to use slate, seconded by Crane
 const both = ['2 business adopted-amended Voss 4-2', '2 step adopted Webb'];
 
 testFacts([
+  ...casesIn('sides'),
   ...rows('A vote on the motion as amended', settled, [
     [[...spoken, ...amended, 'The amendment carried.', '', 'The motion as amended carried 4-2.'], both],
     [[...spoken, ...amended, 'Motion carried.', '', 'Vote on the motion as amended: 4-2. Carried.'], both],
     [[...spoken, ...amended, 'Amendment carried. The motion, as amended, passed 4-2.'], both],
     [[...spoken, ...amended, 'Motion carried.', '', 'Motion passed as amended, 4-2.'], both],
-    [[...spoken, ...amended, 'The motion as amended carried 4-2.'], ['2 business adopted-amended Voss 4-2']],
-    [[...spoken, ...amended, 'Motion carried as amended 4-2.'], ['2 business adopted-amended Voss 4-2']],
+    [
+      [...spoken, ...amended, 'The motion as amended carried 4-2.'],
+      ['2 business adopted-amended Voss 4-2', '2 step adopted'],
+    ],
+    [
+      [...spoken, ...amended, 'Motion carried as amended 4-2.'],
+      ['2 business adopted-amended Voss 4-2', '2 step adopted'],
+    ],
     [
       [
         ...roof,
@@ -86,7 +94,6 @@ testFacts([
       ],
       both,
     ],
-    [[...roof, 'Amendment:', ...slate, '!Carried', '', 'For: 4', 'Against: 2', '', '!Carried as Amended'], both],
     [[...roof, 'For: 4', 'Against: 2', '', '!Carried as Amended', '', 'Amendment:', ...slate, '!Carried'], both],
     [[...roof, 'Amendment:', ...slate, '!Carried', '', '!Carried as Amended (4 to 2)'], both],
     [

@@ -1,5 +1,7 @@
 // Constraints that complete a list of decisions, of which the network expects only the last to decide.
+
 import { passagesOf } from '#extractors/annotations/annotation.ts';
+import { expectedOutcome } from '#extractors/annotations/expected-outcome.ts';
 import { ruleAnnotations } from '#extractors/annotations/merge.ts';
 import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { hasDecidingWords } from '#extractors/parse/decisions/matchers.ts';
@@ -32,7 +34,7 @@ export function entryIsDecision(decisions: readonly Decision[], context: Decisio
       return known ? { ...known, start, end } : { start, end, ...added, proposed: stated ?? 'adopted' };
     };
     if (bareList.isIntroduced && own.length < 2) return [decisionOver(entry, outcomeIn(segmented, [entry])?.outcome)];
-    if (own.length > 0) return own.map((each) => decisionOver(hull(passagesOf(each)), each.outcome));
+    if (own.length > 0) return own.map((each) => decisionOver(hull(passagesOf(each)), expectedOutcome(each)));
     return found.map((each) => ({ ...each, start: Math.max(each.start, entry.start) }));
   });
 }
@@ -52,7 +54,7 @@ export function onlyItemKeepsDecisions(decisions: readonly Decision[], context: 
       const isAlike = (each: Span): boolean =>
         openingOf(each) === openingOf(sentence) && isAllDecided(hull([each, sentence]), rules);
       const isOwn = earlier.some(touches) || decisions.some(isAlike);
-      const proposed = outcomeIn(rules.segmented, [sentence])?.outcome ?? ruled.outcome ?? 'unknown';
+      const proposed = outcomeIn(rules.segmented, [sentence])?.outcome ?? expectedOutcome(ruled);
       return isOwn ? [{ ...sentence, ...added, proposed }] : [];
     }),
   );

@@ -1,6 +1,7 @@
 // Gives an outcome to the decisions that do not come from the tagger: those of the rules, a profile or a reviewer.
 
 import { type Annotation, type DecisionAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
+import { expectedOutcome } from '#extractors/annotations/expected-outcome.ts';
 import { merge, ruleAnnotations } from '#extractors/annotations/merge.ts';
 import { decided } from '#extractors/annotations/outcome-table.ts';
 import { byStart, spanDice } from '#extractors/annotations/spans.ts';
@@ -59,10 +60,11 @@ export function withOutcomes(
   const pairs = paired(own, merge(annotations, 'decision'), ruleAnnotations(annotations, 'decision'));
   return added.map((each) => {
     if (each.role !== 'decision' || each.outcome) return each;
+    if (each.proposal) return decided(each, each.proposal);
     const lower = pairs.get(each);
     const isKept = lower && !each.passages && hasExtent(each, lower);
     const stated = isKept ? undefined : outcomeIn(segmented, passagesOf(each))?.outcome;
     const isAlike = lower?.role === 'decision' && (isKept || spanDice(each, lower) >= sameOutcome);
-    return decided(each, { reading: stated ?? (isAlike ? lower.outcome : undefined) ?? 'unknown' });
+    return decided(each, { reading: stated ?? (isAlike ? expectedOutcome(lower) : 'unknown') });
   });
 }

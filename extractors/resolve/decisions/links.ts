@@ -38,6 +38,7 @@ function linked(decision: Decision, setting: Setting, above: Outcome | undefined
   const amendments = motions.flatMap((each) =>
     each.parent === motion && each.rank === 'amendment' ? (fateOf(each) ?? []) : [],
   );
+  if (motion.isAmended) amendments.push('carried');
   const proposal: Proposal = { ...ownProposal(decision, setting, above), amendments };
   const isUnexplained = proposal.reading === 'rejected' && !hasGrounds('rejected', passagesOf(decision), segmented);
   const hasLostMotion = motions.some(
@@ -81,7 +82,7 @@ function isStep({ rank, form, parent }: Motion): boolean {
 function votesOf(
   decision: Decision,
   { motion, motions, segmented }: Setting,
-): Pick<DecisionAnnotation, 'vote' | 'otherVotes'> {
+): Pick<DecisionAnnotation, 'vote' | 'otherVotes' | 'movers'> {
   const places = (settlements: Motion['settlements']): Span[] =>
     settlements.flatMap(({ vote, namesOnlyMovers }) => (vote && !namesOnlyMovers ? hull([vote]) : []));
   const isPlain = motions.every(({ rank, form }) => rank === 'main' && form !== 'moved');
@@ -104,7 +105,8 @@ function votesOf(
     ...each.earlierSettlements,
     ...(each === motion || mayBeOwn(each) ? [] : each.settlements),
   ]);
-  return { vote: places(motion.settlements).at(-1), otherVotes: places(others) };
+  const movers = motions.length > 1 ? motion.movers : undefined;
+  return { vote: places(motion.settlements).at(-1), otherVotes: places(others), movers };
 }
 
 function ownProposal(decision: Decision, setting: Setting, above: Outcome | undefined): Proposal {

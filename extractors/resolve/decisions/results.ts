@@ -1,5 +1,7 @@
 // Finds the words that report what became of a motion, or shows that there are none.
+
 import { type DecisionAnnotation, passagesOf } from '#extractors/annotations/annotation.ts';
+import { expectedOutcome } from '#extractors/annotations/expected-outcome.ts';
 import { carried, dropped, droppedBy, passing, type Result } from '#extractors/annotations/proposal.ts';
 import { hull, spansIn } from '#extractors/annotations/spans.ts';
 import { sentencesOf } from '#extractors/assemble/details/place.ts';
@@ -130,7 +132,7 @@ export function isOpen(decision: Decision, hasMainVerb: boolean, setting: Settin
   if (proposed === 'rejected' && endsInTie(decision, setting)) return true;
   if (carried.has(proposed) && restsOnDoubtfulVote(decision, setting)) return true;
   const ruled = ruledAs(decision, setting);
-  if (ruled?.outcome !== 'unknown') return false;
+  if (!ruled || expectedOutcome(ruled) !== 'unknown') return false;
   const isSure = Math.max(...(candidate.values.outcome ?? [])) >= minUnstated;
   if (isSure && !isOpenMotion(ruled, setting)) return false;
   const isOnMotion = isFormal(decision) && isMoved(hull([titles[0] ?? lead, decision]), segmented);

@@ -32,6 +32,7 @@ import {
   voteEndsWithItem,
   voteWasHeld,
 } from './extent.ts';
+import { voteEndsAtNextMotion } from './motions.ts';
 import { namedVotersAreBallots, wordIsNoVoter } from './named-voters.ts';
 import { countsFitBody } from './possible-counts.ts';
 import {
@@ -49,6 +50,7 @@ type VoteConstraints = Constraints<VoteAnnotation, VoteContext>;
 export const voteConstraints: VoteConstraints = {
   oneVotePerMotion,
   oneVotePerTally,
+  voteEndsAtNextMotion,
   defeatFollowsItsTally,
   rowIsPartOfTally,
   voteEndsBeforeLabel,

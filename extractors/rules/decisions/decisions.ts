@@ -1,8 +1,8 @@
-// Finds the decisions and votes of an item.
+// Proposes the decisions and votes of an item, with what their words mean. `resolve/decisions` gives them their outcomes.
 
 import type { DecisionAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
 import { passagesOf } from '#extractors/annotations/annotation.ts';
-import { decided } from '#extractors/annotations/outcome-table.ts';
+import { outcomeOf } from '#extractors/annotations/outcome-table.ts';
 import type { Proposal } from '#extractors/annotations/proposal.ts';
 import { firstOffset, underOf, united } from '#extractors/annotations/spans.ts';
 import type { ItemSegment, Segmented } from '#extractors/outline/model.ts';
@@ -21,7 +21,7 @@ import type { DecisionCandidate } from './matters/candidate.ts';
 import { ofElection } from './matters/elections.ts';
 import { candidatesOf } from './matters/item-candidates.ts';
 import type { Matter } from './matters/matters.ts';
-import { withRulings } from './matters/settled.ts';
+import { withRulings } from './matters/rulings.ts';
 import { isOnlyMoved, proposedMatter } from './proposed-matter.ts';
 
 interface Decided {
@@ -48,13 +48,19 @@ export function decisionsOf(item: ItemSegment, scope: Scope): Decided {
   const { segmented, context } = scope;
   const found: Decided = { decisions: [], votes: [] };
   for (const candidate of withRulings(candidatesOf(item, segmented, context), item, segmented)) {
+    if (candidate.matter.kind === 'tally') {
+      found.votes.push(voteFrom(candidate.matter.vote, null, candidate, item, scope));
+      continue;
+    }
     const outcome = ofElection(ownOutcome(candidate, segmented, context), candidate.matter, item, segmented);
     for (const facts of candidate.matter.earlier) found.votes.push(voteFrom(facts, null, candidate, item, scope));
     const vote = votedOn(candidate, outcome, item, scope);
     if (vote) found.votes.push(vote);
     const informs = candidate.labelled && outcome === null && vote === null && isInformation(item, segmented);
-    const matter: Proposal = informs ? { reading: 'no-decision' } : proposedMatter(candidate, outcome, vote, segmented);
-    found.decisions.push(decided(decisionOf(candidate, outcome, vote, segmented), matter));
+    const proposal: Proposal = informs
+      ? { reading: 'no-decision' }
+      : proposedMatter(candidate, outcome, vote, segmented);
+    found.decisions.push(decisionOf(candidate, outcome, proposal, vote, segmented));
   }
   return found;
 }
@@ -69,8 +75,7 @@ function isInformation(item: ItemSegment, segmented: Segmented): boolean {
 
 /** Recommended, where the body that met leaves it to another to decide. */
 function ownOutcome({ matter }: DecisionCandidate, segmented: Segmented, context: FactContext): FoundOutcome | null {
-  if (matter.ruling) return matter.ruling;
-  const reported = outcomeOf(matter, segmented);
+  const reported = reportedIn(matter, segmented);
   const adopts = reported === null || reported.outcome === 'adopted' || reported.outcome === 'elected';
   const [text] = matter.texts;
   if (!text || !(matter.recommended || (adopts && isForAnother(matter.texts, segmented, context)))) return reported;
@@ -81,7 +86,7 @@ function ownOutcome({ matter }: DecisionCandidate, segmented: Segmented, context
  * The deciding sentence gives the outcome, not its antecedent: "… til neste møte. Godkjent." With several
  * contested votes, the last counts.
  */
-function outcomeOf(matter: Matter, segmented: Segmented): FoundOutcome | null {
+function reportedIn(matter: Matter, segmented: Segmented): FoundOutcome | null {
   const { kind, deciding, texts, said, vote, earlier } = matter;
   const besides = said ? outcomeIn(segmented, said) : null;
   if (besides) return besides;
@@ -154,6 +159,7 @@ function statedResult(outcome: FoundOutcome | null): Vote['result'] {
 function decisionOf(
   candidate: DecisionCandidate,
   outcome: FoundOutcome | null,
+  proposal: Proposal,
   vote: VoteAnnotation | null,
   segmented: Segmented,
 ): DecisionAnnotation {
@@ -165,7 +171,8 @@ function decisionOf(
   return {
     ...ruled(matter.texts, rule, confidenceOf(candidate) * (outcome ? 1 : noOutcomeFactor), segmented),
     role: 'decision',
-    outcomeWords: outcome?.span,
+    proposal,
+    outcomeWords: outcomeOf(proposal).outcome === proposal.reading ? outcome?.span : proposal.result?.words,
     number: number.find((span) => span !== null),
     link: vote?.link,
   };

@@ -1,7 +1,7 @@
 // Says what the rules have found of a matter: the meaning of its words, its vote and its result words.
 
 import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
-import { droppedBy, type Proposal } from '#extractors/annotations/proposal.ts';
+import type { Proposal } from '#extractors/annotations/proposal.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
 import { type FoundOutcome, isOperative, outcomeIn } from '#extractors/parse/decisions/outcome.ts';
@@ -17,16 +17,15 @@ import type { Span } from '#extractors/text/span.ts';
 import type { DecisionCandidate } from './matters/candidate.ts';
 import type { Matter } from './matters/matters.ts';
 
-/** `stated` is what the words of the decision mean, or its ruling. */
+/** `stated` is what the words of the decision mean. */
 export function proposedMatter(
   candidate: DecisionCandidate,
   stated: FoundOutcome | null,
   vote: VoteAnnotation | null,
   segmented: Segmented,
 ): Proposal {
-  const { kind, ruling, texts, vote: facts } = candidate.matter;
+  const { kind, texts, vote: facts } = candidate.matter;
   const votes = vote?.result ? [vote.result] : [];
-  if (ruling) return { reading: ruling.outcome, votes, result: droppedBy(ruling.outcome, ruling.span) };
   const words = vote?.result === 'fail' && facts.result === 'fail' && facts.resultSpan;
   // Unlabelled text was selected for a deciding phrase; a label says nothing about what follows it.
   const decides = (): boolean =>

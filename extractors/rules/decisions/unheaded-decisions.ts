@@ -52,8 +52,8 @@ function isFormal({ link, rule }: DecisionAnnotation): boolean {
 
 /** Also a whole deciding sentence, but not a stamp such as "Approved" or a formality such as "Apologies were noted." */
 function isStated(decision: DecisionAnnotation, text: string): boolean {
-  const { rule, end, outcome } = decision;
-  return isFormal(decision) || (rule === 'decision-formal' && text[end - 1] === '.' && outcome !== 'noted');
+  const { rule, end, proposal } = decision;
+  return isFormal(decision) || (rule === 'decision-formal' && text[end - 1] === '.' && proposal?.reading !== 'noted');
 }
 
 function itemsIn(

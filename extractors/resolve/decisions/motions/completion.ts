@@ -4,13 +4,14 @@ import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { isSubstitute } from '#extractors/parse/decisions/main-motions.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
-import { fateOf, type Motion } from './motion.ts';
+import { fateOf, isSettled, type Motion } from './motion.ts';
 import { refersBack } from './settlements.ts';
 
 /** `suggested` are the sentences that have suggested a main motion without putting it. */
 export function completeMotions(all: readonly Motion[], suggested: readonly Span[], segmented: Segmented): void {
   for (const motion of all) replaceBySubstitute(motion, all, segmented);
   for (const motion of all) returnResult(motion);
+  for (const motion of all) carryAmendment(motion, all);
   const main = all.find(({ rank }) => rank === 'main');
   const [suggestion, other] = suggested;
   if (main && suggestion && !other && wasSuggested(main, suggestion, all, segmented)) main.suggestion = suggestion;
@@ -23,6 +24,16 @@ function returnResult(motion: Motion): void {
   const isOwn = settlements.some(({ namedRank, start }) => namedRank || start < (motion.words?.end ?? 0));
   if (!isOwn && (form === 'suggested' || (rank === 'amendment' && decisions.length === 0)))
     parent.settlements.push(...settlements.splice(0));
+}
+
+/** "Holm moved to amend it. The motion carried as amended.": that is also the result of its only amendment. */
+function carryAmendment(motion: Motion, all: readonly Motion[]): void {
+  const said = motion.settlements.find(({ isAmended, namedRank }) => isAmended && namedRank === 'main');
+  if (!said || fateOf(motion) !== 'carried') return;
+  motion.isAmended = true;
+  const [only, other] = all.filter(({ parent, rank }) => parent === motion && rank === 'amendment');
+  if (only?.form !== 'moved' || other || isSettled(only) || only.decisions.length === 0) return;
+  only.settlements.push({ start: said.start, end: said.end, type: 'settlement', result: { fate: 'carried' } });
 }
 
 /** "Ek moved to spend $7,000. Holm offered a substitute motion to spend $4,000. It carried.": that is now the main motion. */

@@ -3,7 +3,7 @@
 //   Ek moved to buy a truck.    Holm moved to table it.    The motion failed 2-5.    RESOLVED that it be bought.
 //   ^ motion                    ^ motion                   ^ settlement              ^ decision
 
-import { passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import { type Movers, passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
 import { hull, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import type { Scope } from '#extractors/parse/context.ts';
@@ -24,7 +24,7 @@ export interface MotionEvent extends Span {
   readonly rank: Rank;
   /** It is a motion in due form, and not just a suggestion in the debate. */
   readonly isFormal: boolean;
-  readonly hasMover: boolean;
+  readonly movers: Movers | undefined;
   readonly isSeconded: boolean;
   /** "The motion to table failed." names a motion that may have been put before. */
   readonly isNamedInResult: boolean;
@@ -38,6 +38,7 @@ export interface DecisionEvent extends Span {
   readonly decision: Decision;
   /** Its mover is named in a line of its own above it. */
   readonly followsMover: boolean;
+  readonly movers: Movers | undefined;
   /** The motion above that line, if it stands in the field for that motion's result. */
   readonly motionField?: Span | undefined;
   /** What a label above that line says that the motion is. */
@@ -97,6 +98,7 @@ export function eventsIn(
         type: 'decision',
         decision,
         followsMover,
+        movers: mover === undefined ? undefined : moversOf(statements[mover], statements[mover + 1]),
         motionField: mover === undefined ? undefined : motionField(statements, mover, decision, segmented),
         label,
         isTally,
@@ -159,10 +161,15 @@ function motionIn(
     rank,
     isFormal: isInDueForm,
     isSeconded,
-    hasMover: vote.mover !== null,
+    movers: moversOf(statement, next),
     isNamedInResult,
     ownWords: ownWords(segmented, statement),
   };
+}
+
+function moversOf(motion: Statement | undefined, next: Statement | undefined): Movers | undefined {
+  const seconder = motion?.vote.seconder ?? (next?.kind === 'seconding' ? next.vote.seconder : null);
+  return motion?.vote.mover ? { mover: motion.vote.mover, ...(seconder && { seconder }) } : undefined;
 }
 
 function isOnlyVote(decision: Decision, votes: readonly VoteAnnotation[], segmented: Segmented): boolean {

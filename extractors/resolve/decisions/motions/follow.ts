@@ -39,9 +39,9 @@ export function followMotions(events: readonly Event[], segmented: Segmented): M
 }
 
 function addMotion(proposal: MotionEvent, state: ItemState): void {
-  const { start, end, rank, hasMover, isSeconded, isNamedInResult } = proposal;
+  const { start, end, rank, movers, isSeconded, isNamedInResult } = proposal;
   // While a seconded motion is debated, "Holm said that he would make a motion" puts no other.
-  const isDebated = state.open.some((each) => each.isSeconded) && !hasMover && !isSeconded && !isNamedInResult;
+  const isDebated = state.open.some((each) => each.isSeconded) && !movers && !isSeconded && !isNamedInResult;
   const isFormal = proposal.isFormal && !(isDebated && rank === 'main');
   // Anything may be proposed in a debate, so a suggestion opens a motion only if it could take another's result.
   if (!isFormal && rank === 'main') {
@@ -55,13 +55,13 @@ function addMotion(proposal: MotionEvent, state: ItemState): void {
   if (last && movesResolution(proposal, last, state.all.length === 1, state.segmented)) {
     last.form = 'moved';
     if (rank === 'main') {
-      last.words = { start, end };
+      Object.assign(last, { words: { start, end }, movers });
       return;
     }
   }
   const known = isNamedInResult ? state.open.findLastIndex((each) => each.rank === rank && each.form !== 'stated') : -1;
   if (known >= 0) state.open = state.open.slice(0, known + 1);
-  else openMotion({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested', isSeconded }, state);
+  else openMotion({ rank, words: { start, end }, form: isFormal ? 'moved' : 'suggested', isSeconded, movers }, state);
 }
 
 /** The text repeats more words of a motion than of the one that it is aimed at. */
@@ -73,7 +73,7 @@ function repeatsWordsOf(text: Span, { words, parent }: Motion, { segmented: { fo
 
 /** Without an open motion, "to amend the fee" and "to table the lease" are main motions. */
 function openMotion(
-  { rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 'isSeconded'>,
+  { rank, ...rest }: Pick<Motion, 'rank' | 'words' | 'form' | 'isSeconded' | 'movers'>,
   state: ItemState,
 ): Motion {
   const isMain = (each: Motion): boolean => each.rank === 'main';
@@ -141,7 +141,7 @@ function addDecision(event: DecisionEvent, state: ItemState): void {
     const rank = answered ? 'main' : (ownRank ?? 'main');
     const form = followsMover ? 'moved' : isMoved(decision, state.segmented, moverReach) ? 'suggested' : 'stated';
     const { open: before } = state;
-    const motion = openMotion({ rank, words: hull([decision]), form }, state);
+    const motion = openMotion({ rank, words: hull([decision]), form, movers: event.movers }, state);
     motion.restates = answered;
     // "Ek moved to pay. The clerk is to write to the firm. Carried.": a remark does not take the motion's vote.
     if (form === 'stated' && rank === 'main' && last?.form === 'moved' && isRemark) state.open = before;

@@ -1,6 +1,6 @@
 // Defines a motion, and says what became of it.
 
-import type { VoteAnnotation } from '#extractors/annotations/annotation.ts';
+import type { Movers, VoteAnnotation } from '#extractors/annotations/annotation.ts';
 import type { Fate, Result } from '#extractors/annotations/proposal.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import type { Rank } from '#extractors/parse/decisions/main-motions.ts';
@@ -25,6 +25,9 @@ export interface Motion {
   /** How it was put: by a mover, as a suggestion, or not at all, as in "The budget was approved." */
   form: 'moved' | 'suggested' | 'stated';
   readonly isSeconded?: boolean;
+  movers?: Movers | undefined;
+  /** Its result says that it was carried as amended. */
+  isAmended?: boolean;
   /** The vote and the sentence that settle it, in printed order. */
   settlements: Settlement[];
   /** Those of an earlier vote, which was taken again. */

@@ -32,6 +32,8 @@ export interface Settlement extends Span {
   readonly isOnMotion?: boolean;
   /** The motion found no seconder, or was withdrawn, so even a suggestion was a motion. */
   readonly isAbandoned?: boolean;
+  /** It says that the motion was carried as amended. */
+  readonly isAmended?: boolean;
   /** The vote only names the movers, so the motion stays open. */
   readonly namesOnlyMovers?: boolean;
 }
@@ -103,6 +105,7 @@ export function settlementOfVote(
     isOnMotion,
     namesOnlyMovers,
     isAbandoned: settlements.some((each) => each.isAbandoned),
+    isAmended: named === 'main' && saysAmended({ start, end }, segmented),
   };
 }
 
@@ -113,6 +116,9 @@ function untilOtherResult(statements: readonly Statement[], segmented: Segmented
   const differ = first && second && isOnAmendment(first) !== isOnAmendment(second);
   return differ ? statements.slice(0, statements.indexOf(second)) : statements;
 }
+
+const saysAmended = (span: Span, segmented: Segmented): boolean =>
+  outcomeIn(segmented, [span])?.outcome === 'adopted-amended';
 
 /** It says that a motion found no seconder, or was withdrawn. */
 function isAbandoned(statement: Statement | undefined, { lexicon }: Segmented): boolean {
@@ -138,6 +144,7 @@ export function settlementIn(statement: Statement, segmented: Segmented): Settle
       result,
       namedRank: namedIn(statement, segmented),
       isAbandoned: isAbandoned(statement, segmented),
+      isAmended: saysAmended(words, segmented),
     };
   const approves = statement.kind === 'formal' && passing.has(reportedOutcome(words, segmented));
   return approves

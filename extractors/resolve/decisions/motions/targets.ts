@@ -28,6 +28,8 @@ export function targetOf(settlement: Settlement, state: ItemState): Motion | und
   const isNamed = ({ rank }: Motion): boolean => rank === namedRank || (namedRank === 'procedural' && setsAside(rank));
   const motion = namedRank ? open.findLast(isNamed) : last;
   if (motion?.form === 'stated' && motion.interrupted && settlement.isOnMotion) return motion.interrupted;
+  // "Ek moved to amend the agenda. The motion carried as amended."
+  if (!motion && namedRank === 'main' && settlement.isAmended && last?.form === 'moved' && !last.parent) return last;
   if (!motion) return namedRank === 'amendment' ? amendmentMeant(settlement, state) : undefined;
   // A plain statement awaits no result, so only a vote next to it is its own.
   const end = Math.max(motion.words?.end ?? 0, ...motion.decisions.map((each) => each.end));

@@ -91,11 +91,14 @@ function electionOf(
 }
 
 /** If an item has a decision label or resolution, only these kinds count; the rest is discussion. */
-const formalKinds: ReadonlySet<Matter['kind']> = new Set(['resolution', 'motion']);
+const formalKinds: ReadonlySet<Matter['kind']> = new Set(['resolution', 'motion', 'tally']);
 
 /** What was moved under the heading of the discussion, where the decision has a label of its own. */
 function isDiscussed({ kind, texts: [text] }: Matter, { discussed }: Zones): boolean {
-  return kind === 'motion' && discussed.some(({ start, end }) => text && start <= text.start && text.start < end);
+  return (
+    (kind === 'motion' || kind === 'tally') &&
+    discussed.some(({ start, end }) => text && start <= text.start && text.start < end)
+  );
 }
 
 /**

@@ -1,7 +1,9 @@
 // Builds a matter from the text under a decision label, excluding separate tallies and attendance.
 //
 //   Beslutning: Godkendt. (B) stemte imod. ~Fraværende: Ek.~
+
 import { type Lexicon, perLexicon } from '#extractors/languages/lexicon.ts';
+import type { Segmented } from '#extractors/outline/model.ts';
 import { decisionMatchers } from '#extractors/parse/decisions/matchers.ts';
 import { numberIn } from '#extractors/parse/decisions/numbers.ts';
 import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
@@ -29,7 +31,7 @@ import { roundsOf } from './rounds.ts';
 export function labelledMatter(
   statements: readonly Statement[],
   attendance: readonly Span[],
-  lexicon: Lexicon,
+  { layout, lexicon }: Segmented,
   textEnd = Infinity,
 ): Matter | null {
   const ours = beforeClosing(statements, lexicon).filter(
@@ -54,7 +56,7 @@ export function labelledMatter(
   ).map(({ unit }) => unit);
   if (!texts.length) return null;
   const numbered = own.find((statement) => isNumberOnly(statement, lexicon))?.unit;
-  const rounds = roundsOf(votesOf(statements, lexicon));
+  const rounds = roundsOf(votesOf(statements, lexicon), layout.text);
   const stated = rounds.at(-1) ?? noVote;
   const vote = worded.length === 0 && isVerdictOnly(statements, stated) ? noVote : stated;
   return {

@@ -11,8 +11,7 @@ import { joinedFacts, noVote, type VoteFacts, voteFactsIn } from '#extractors/pa
 import type { Span } from '#extractors/text/span.ts';
 import type { Zones } from '../zones/zones.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
-import type { Matter } from './matters.ts';
-import { hasVoteDetails } from './pending-matters.ts';
+import { hasVoteDetails, type Matter } from './matters.ts';
 import { roundsOf } from './rounds.ts';
 import { withoutLabel } from './section-matters.ts';
 
@@ -61,6 +60,7 @@ function votesIn(span: Span, segmented: Segmented, context: FactContext): LoneVo
   const statements = all.filter(({ kind, vote }) => !nonVoteKinds.has(kind) || (kind === 'other' && isCounted(vote)));
   const rounds = roundsOf(
     all.length === 1 ? all.map((only) => ownVote(only, segmented)) : statements.map(({ vote }) => vote),
+    segmented.layout.text,
   );
   const carried = rounds.findLastIndex(({ result }) => result === 'pass');
   const main = rounds.at(-1)?.result === 'fail' && carried >= 0 ? carried : rounds.length - 1;

@@ -1,13 +1,12 @@
 // Defines a matter: one motion or decision with its vote, built from statements by steps.ts.
 
-import type { FoundOutcome } from '#extractors/parse/decisions/outcome.ts';
 import type { Statement, StatementKind } from '#extractors/parse/statements/statements.ts';
 import type { Unit } from '#extractors/parse/statements/units.ts';
 import type { VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
 import type { Span } from '#extractors/text/span.ts';
 
 export interface Matter {
-  /** The statement that opened it. */
+  /** The statement that opened it. A `tally` is only a vote, on a motion that is printed further up or not at all. */
   readonly kind: StatementKind;
   /** Its deciding sentence; null where a label decides. */
   readonly deciding: (Span & Partial<Pick<Unit, 'listed'>>) | null;
@@ -20,8 +19,6 @@ export interface Matter {
   readonly numbered?: Span;
   /** The outcome given by a separate label: "Status: Goedgekeurd". */
   readonly said?: readonly Span[];
-  /** The outcome of a motion that was lost, not seconded or withdrawn; it overrides the wording. */
-  readonly ruling?: FoundOutcome;
   /** A label says that the body that met only recommends it to another. */
   readonly recommended?: boolean;
   /** A motion whose own sentence states the result: "On motion of Ek the board approved …". */
@@ -30,6 +27,8 @@ export interface Matter {
   readonly apart?: boolean;
   /** A motion with no result yet. */
   readonly open: boolean;
+  /** A result follows further down, which may be its own. */
+  readonly isAnswered?: boolean;
   /** It has words of its own: not only names of movers. */
   readonly worded: boolean;
   /** Index of the last statement that belongs to it. */
@@ -59,21 +58,26 @@ export interface MatterText {
   readonly subjectless: (statement: Statement) => boolean;
   /** Does a verdict say by itself that a vote was held: "Carried."? "Adopted." does not. */
   readonly carries: (statement: Statement) => boolean;
-  /** Does the wording of a motion follow the sentence that names its mover? */
-  readonly leadsOn: (at: number) => boolean;
+  /** Does the wording of a motion follow the sentence that names its mover, perhaps as a resolution? */
+  readonly leadsOn: (at: number, mayResolve?: boolean) => boolean;
   /** The sentence before, which proposed what is now seconded: "Ek proposed that …. This was seconded by Holm." */
   readonly proposal: (at: number) => Proposal | null;
   /** Does a text repeat most of a list? */
   readonly repeats: (texts: readonly Span[], list: readonly Span[]) => boolean;
   /** Is a statement the next of several resolutions separated by semicolons, "DÉCIDE …; CHARGE …"? */
   readonly runsInto: (matter: Matter, statement: Statement) => boolean;
-  /** Is a statement the result of an amendment or a procedural motion, and so not that of these texts? */
+  /** Is a statement the result of another motion than that of these texts, by the rank that it names? */
   readonly isOnAnother: (texts: readonly Span[], statement: Statement) => boolean;
   /** Are a motion and a later line about the same matter? */
   readonly related: (texts: readonly Span[], unit: Span) => boolean;
 }
 
 /** Unresolved motions are not decisions, but a seconded one without a printed result may have been carried. */
-export function isDecision({ open, worded, vote }: Matter): boolean {
-  return !open || (worded && vote.mover !== null && vote.seconder !== null);
+export function isDecision({ open, isAnswered, worded, vote }: Matter): boolean {
+  return !open || (worded && (isAnswered || (vote.mover !== null && vote.seconder !== null)));
+}
+
+/** Whether ballots, counts or a majority are stated, with or without a result. */
+export function hasVoteDetails({ ballots, counts, majority }: VoteFacts): boolean {
+  return ballots.length > 0 || counts.yes !== null || counts.no !== null || majority !== null;
 }

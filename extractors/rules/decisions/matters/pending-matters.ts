@@ -4,12 +4,12 @@
 
 import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
 import type { Statement } from '#extractors/parse/statements/statements.ts';
-import type { VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
-import type { Matter } from './matters.ts';
+import { hasVoteDetails, type Matter } from './matters.ts';
 
-/** The last motion with no result yet. */
+/** The nearest motion above, if no result has followed it. Which motion a later result is on, only `resolve` says. */
 export function pendingMotion(matters: readonly Matter[]): Matter | undefined {
-  return matters.findLast((matter) => matter.open);
+  const last = matters.findLast(({ kind, open }) => open || kind === 'motion' || kind === 'tally');
+  return last?.open ? last : undefined;
 }
 
 /** The last matter, if it is close enough. */
@@ -27,12 +27,7 @@ export function motionAbove(matters: readonly Matter[], at: number): Matter | un
 /** "Moved by: Ek", "Be it resolved that …", and below it "Carried": what was moved or voted on, its result still to come. */
 export function awaitsResult({ kind, vote }: Matter): boolean {
   if (vote.result !== null) return false;
-  return kind === 'resolution' || (kind === 'motion' && hasVoteDetails(vote));
-}
-
-/** Whether ballots, counts or a majority are stated, with or without a result. */
-export function hasVoteDetails({ ballots, counts, majority }: VoteFacts): boolean {
-  return ballots.length > 0 || counts.yes !== null || counts.no !== null || majority !== null;
+  return kind === 'resolution' || kind === 'tally' || (kind === 'motion' && hasVoteDetails(vote));
 }
 
 /** A motion that was carried, or a vote reported just before, is the vote on the resolution printed after it. */

@@ -34,7 +34,7 @@ function mattersUnder(section: SectionSegment, segmented: Segmented, context: Fa
   const motions = statements.filter(({ kind, unit }) => kind === 'motion' && unit.start < end).length;
   if (motions > 1) return mattersOf(statements, passages(segmented, statements));
   const apart = [...context.attendanceStatements, ...(context.voteColumns?.spans ?? [])];
-  const matter = labelledMatter(statements, apart, segmented.lexicon, end);
+  const matter = labelledMatter(statements, apart, segmented, end);
   if (!matter) return [];
   const moved = withClosingPair(matter, segmented);
   return [heading ? { ...moved, vote: joinedFacts(moved.vote, headingVote(heading, segmented)) } : moved];

@@ -8,17 +8,8 @@ import type { Statement, StatementKind } from '#extractors/parse/statements/stat
 import { joinedFacts, noVote, type VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { isLabelLine, isLone, leadsTally } from '../forms.ts';
-import type { Matter, MatterText } from './matters.ts';
-import {
-  awaitsResult,
-  hasVoteDetails,
-  isUnmoved,
-  isVoteOn,
-  motionAbove,
-  pendingMotion,
-  precedes,
-  recent,
-} from './pending-matters.ts';
+import { hasVoteDetails, type Matter, type MatterText } from './matters.ts';
+import { awaitsResult, isUnmoved, isVoteOn, motionAbove, pendingMotion, precedes, recent } from './pending-matters.ts';
 
 /** A statement being entered into the matters found so far. */
 export interface Entry {
@@ -40,7 +31,8 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
     const texts = text.textOf(statement, entry.at);
     const grown = texts.length > 1 || texts[0] !== statement.unit;
     const apart = grown && texts.at(-1) !== statement.unit;
-    if (!own && !grown && joinsAbove(entry)) return;
+    if (!own && !grown && !above?.vote.result && joinsAbove(entry)) return;
+    if (!own && !grown && !text.leadsOn(entry.at, true) && joinsAbove(entry)) return;
     if (above && !above.worded && above.open && statement.vote.mover === null)
       add(entry, above, { texts, worded: true, apart: true });
     else open(entry, { texts, vote: statement.vote, ...stateOf(statement), worded: own || grown, apart });
@@ -80,7 +72,6 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
   tally: (entry) => {
     const { matters, statement, at } = entry;
     const matter = recent(matters, at, 1) ?? pendingMotion(matters) ?? motionAbove(matters, at);
-    if (entry.text.isOnAnother(matter?.texts ?? [], statement)) return;
     if (!matter) entry.text.keep(statement.vote);
     else if (matter.vote.ballots.length === 0 || statement.vote.ballots.length === 0)
       add(entry, matter, { open: matter.open && !hasVoteDetails(statement.vote) });
@@ -138,14 +129,36 @@ export function mattersOf(statements: readonly Statement[], text: MatterText): M
   statements.forEach((statement, at) => {
     if (text.taken.has(at)) return;
     const entry = { matters, statement, at, text };
-    const motion = pendingMotion(matters);
-    if (motion && statement.kind !== 'motion' && text.isOnAnother(motion.texts, statement)) return;
+    if (isVoteApart(entry)) {
+      // The motions above it may be decisions, so they are proposed.
+      if (!text.isOnAnother([], statement))
+        matters.splice(0, Infinity, ...matters.map((each) => (each.open ? { ...each, isAnswered: true } : each)));
+      open(entry, { kind: 'tally', texts: [statement.unit], vote: statement.vote });
+      return;
+    }
     const voted = matterVotedOn(entry);
     if (voted) add(entry, voted, {});
     else steps[statement.kind]?.(entry);
   });
   return matters;
 }
+
+/** A result that names another motion than the nearest one, or follows that one's result while an earlier motion has none. */
+function isVoteApart({ matters, statement, text }: Entry): boolean {
+  const last = matters.at(-1);
+  const nearest = pendingMotion(matters) ?? (last?.kind === 'tally' ? undefined : last);
+  if (!statement.vote.held || statement.kind === 'motion' || !last) return false;
+  if (nearest && (nearest.open || statement.kind === 'tally') && text.isOnAnother(nearest.texts, statement))
+    return true;
+  const isSecond = statement.vote.result !== null && last.vote.result !== null && !nearest?.open;
+  return (
+    isSecond &&
+    resultKinds.has(statement.kind) &&
+    matters.some((each) => each.open || (each.vote.mover && !each.vote.held))
+  );
+}
+
+const resultKinds: ReadonlySet<StatementKind> = new Set(['result', 'verdict', 'tally']);
 
 type Opening = Pick<Matter, 'texts' | 'vote'> & Partial<Matter>;
 

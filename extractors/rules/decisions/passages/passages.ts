@@ -4,7 +4,7 @@
 //                             ^^^^^^^^^^^^^^^^^^^       ^^^^^^^^^^^^^^^^^^^^^^^^^^^^    ^^    ^^^^
 
 import type { Segmented } from '#extractors/outline/model.ts';
-import { isOnAnother } from '#extractors/parse/decisions/main-motions.ts';
+import { isOnAnother, rankNamedIn, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
 import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
 import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
 import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
@@ -51,15 +51,21 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
     worded: (statement) => ownWords(segmented, statement) > t.moverWords,
     subjectless: ({ unit }) => lacksSubject(unit.folded, segmented.lexicon),
     carries: ({ unit }) => hasPhrase(voteMatchers(segmented.lexicon).carried, unit.folded, unit.keys),
-    leadsOn: (at) => leadsOn(segmented, statements, at),
+    leadsOn: (at, mayResolve) =>
+      leadsOn(segmented, statements, at) ||
+      (mayResolve === true && statements.find(({ kind }, i) => i > at && kind !== 'seconding')?.kind === 'resolution'),
     proposal: (at) => proposalBefore(segmented, statements[at - 1]),
     repeats: (texts, list) => repeats(segmented.folded, texts, list),
     related: (texts, unit) => related(segmented.folded, texts, unit),
-    isOnAnother: (texts, { unit, vote }) =>
-      vote.result !== null &&
-      isOnAnother(texts.map((span) => sliceOf(segmented.folded, span)).join(' '), unit.folded, segmented.lexicon),
+    isOnAnother: (texts, statement) => namesAnother(segmented, texts, statement),
     runsInto: (matter, { unit }) => runsInto(segmented, matter, unit),
   };
+}
+
+function namesAnother({ folded, lexicon }: Segmented, texts: readonly Span[], { unit, vote }: Statement): boolean {
+  const motion = texts.map((span) => sliceOf(folded, span)).join(' ');
+  if (vote.result !== null && isOnAnother(motion, unit.folded, lexicon)) return true;
+  return rankNamedIn(unit.folded, lexicon) === 'main' && rankOfMotion(motion, lexicon) === 'amendment';
 }
 
 /** Holds a tally that precedes its decision. */

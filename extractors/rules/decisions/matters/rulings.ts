@@ -1,4 +1,4 @@
-// Applies a later ruling to the motion that it settles, overriding the motion's wording and a simple majority.
+// Reads a ruling beside a vote as part of that vote, because it overrides a simple majority.
 //
 //   Ek moved to adopt the rules. For 4, against 2. The motion did not obtain the majority required.
 
@@ -18,8 +18,7 @@ import { wordKeys } from '#extractors/text/phrases/word-keys.ts';
 import { sentencesIn } from '#extractors/text/sentences.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { type DecisionCandidate, startOf } from './candidate.ts';
-import type { Matter } from './matters.ts';
-import { hasVoteDetails } from './pending-matters.ts';
+import { hasVoteDetails, type Matter } from './matters.ts';
 
 /** Returns the candidates with their rulings. One that only states the ruling on the previous one is merged into it. */
 export function withRulings(
@@ -41,7 +40,7 @@ export function withRulings(
       found
         ? {
             ...candidate,
-            matter: settled({ ...candidate.matter, vote: withRulingCounts(vote, found, segmented) }, found),
+            matter: withResult({ ...candidate.matter, vote: withRulingCounts(vote, found, segmented) }, found),
           }
         : candidate,
     );
@@ -196,14 +195,10 @@ const majorities: Partial<Record<Ruling, VoteFacts['majority']>> = {
   'casting-for': 'casting-vote',
 };
 
-function settled(matter: Matter, { ruling, span }: FoundRuling): Matter {
+function withResult(matter: Matter, { ruling, span }: FoundRuling): Matter {
   const { vote } = matter;
-  if (ruling === 'unseconded' || ruling === 'withdrawn') {
-    const outcome = ruling === 'withdrawn' ? ruling : 'rejected';
-    return hasVoteDetails(vote)
-      ? matter
-      : { ...matter, open: false, ruling: { outcome, span }, vote: { ...vote, held: false } };
-  }
+  if (ruling === 'unseconded' || ruling === 'withdrawn')
+    return hasVoteDetails(vote) ? matter : { ...matter, vote: { ...vote, held: false } };
   const { yes, no } = vote.counts;
   const isSimple = ruling === 'short' && (yes ?? 0) <= (no ?? 0);
   const majority = (isSimple ? null : majorities[ruling]) ?? vote.majority;
@@ -217,6 +212,5 @@ function settled(matter: Matter, { ruling, span }: FoundRuling): Matter {
     ...matter,
     open: false,
     vote: { ...vote, held, result, resultSpan, majority, sided, spans: [...vote.spans, span] },
-    ...(result !== 'pass' && { ruling: { outcome: 'rejected', span } }),
   };
 }

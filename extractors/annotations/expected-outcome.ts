@@ -1,0 +1,9 @@
+// Asks the table what a decision would come to, before it is linked with the motions of its item.
+import type { Outcome } from '#schemas/record.ts';
+import type { DecisionAnnotation } from './annotation.ts';
+import { outcomeOf } from './outcome-table.ts';
+
+/** The rules only propose, so this is all that their decisions have. It weighs the readings of other sources. */
+export function expectedOutcome({ outcome, proposal }: DecisionAnnotation): Outcome {
+  return outcome ?? (proposal ? outcomeOf(proposal).outcome : 'unknown');
+}
