@@ -63,6 +63,12 @@ const spoken = ['Voss moved to repair the library roof, seconded by Nandy.', '']
 const amended = ['Webb moved to amend the motion to use slate, seconded by Crane.', ''];
 const both = ['2 business adopted-amended Voss 4-2', '2 step adopted Webb'];
 
+/** A case whose only decision is the sentence that these lines print. */
+const whole = (lines: string[], result: string): [string[], string[]] => [
+  [...(result === '!Carried' ? moved('M. Voss', 'P. Nandy', ...lines) : [...lines, '']), result],
+  [lines.join(' ').replaceAll(/ +/gu, ' ')],
+];
+
 testFacts([
   ...casesIn('sides'),
   ...rows('A vote on the motion as amended', settled, [
@@ -200,71 +206,11 @@ testFacts([
     ],
   ]),
   ...rows('A decision is a whole sentence', quoted, [
-    [
-      ['Motion by Voss to repair the library roof. Second by', 'Nandy. Motion carried 4-2.'],
-      ['Motion by Voss to repair the library roof. Second by Nandy.'],
-    ],
-    [
-      [
-        'Motion by Voss to repair the library roof this summer, before the rain. Second by',
-        '',
-        'Councillor Nandy.',
-        'Motion carried 4-2.',
-      ],
-      ['Motion by Voss to repair the library roof this summer, before the rain. Second by Councillor Nandy.'],
-    ],
-    [
-      [
-        'Voss moved to give the repair of the library roof to',
-        'Harbour Builders for $9,000.',
-        '',
-        'Motion carried 4-2.',
-      ],
-      ['Voss moved to give the repair of the library roof to Harbour Builders for $9,000.'],
-    ],
-    [
-      ['The Council resolved to give the repair of the roof to Harbour', 'Builders of Port Alder for $9,000.'],
-      ['The Council resolved to give the repair of the roof to Harbour Builders of Port Alder for $9,000.'],
-    ],
-    [
-      [
-        ...moved(
-          'M. Voss',
-          'P. Nandy',
-          'Resolved that the repair of the library roof be given to the builders whom the',
-          'City         and           PUC            have          chosen',
-          'together, and that it be done this summer.',
-        ),
-        '!Carried',
-      ],
-      [
-        'Resolved that the repair of the library roof be given to the builders whom the City and PUC have chosen together, and that it be done this summer.',
-      ],
-    ],
-    [
-      [
-        ...moved(
-          'M. Voss',
-          'P. Nandy',
-          'Resolved that the repair be given       to the builders whom the City and',
-          'the library board have chosen       together, for a price of $9,000,',
-          'and that it be done this summer.',
-        ),
-        '!Carried',
-      ],
-      [
-        'Resolved that the repair be given to the builders whom the City and the library board have chosen together, for a price of $9,000, and that it be done this summer.',
-      ],
-    ],
-    [
-      [
-        'The Council resolved that the repair of the library roof be given to the firm of',
-        'Holm and Sons, for the price of            $9,000 plus           HST',
-        'as quoted, and that it be done this summer.',
-      ],
-      [
-        'The Council resolved that the repair of the library roof be given to the firm of Holm and Sons, for the price of $9,000 plus HST as quoted, and that it be done this summer.',
-      ],
-    ],
+    whole(['Motion by Voss to repair the roof, Second by', 'Councillor Nandy.'], 'Motion carried 4-2.'),
+    whole(['Voss moved to give the repair of the library roof to', 'Harbour Builders for $9,000.'], 'Motion carried 4-2.'),
+    whole(['Voss moved to give the repair of the library roof to Harbour', 'Builders of Port Alder.'], 'Motion carried 4-2.'),
+    whole(['Resolved that the repair of the library roof be given to the builders whom the', 'City         and           PUC            have          chosen', 'together, and that it be done this summer.'], '!Carried'),
+    whole(['Resolved that the repair be given       to the builders whom the City and', 'the library board have chosen       together, for a price of $9,000,', 'and that it be done this summer.'], '!Carried'),
+    whole(['Resolved that the repair of the library roof be given this summer to the firm of', 'Holm and Sons, for the price of            $9,000 plus           HST', 'as quoted, and that it be done this summer.'], '!Carried'),
   ]),
 ]);

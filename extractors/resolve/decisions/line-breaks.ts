@@ -22,14 +22,17 @@ export function lineBreakEndsNoSentence(decisions: readonly Decision[], context:
   return decisions.map((decision, i) => {
     const at = indexAfter(layout.blocks, decision.end);
     const [block, next] = [layout.blocks[at - 1], layout.blocks[at]];
-    if (block?.end !== decision.end || !next || block.cell || next.cell || next.isNote) return decision;
+    if (block?.end !== decision.end || !next || next.cell || next.isNote) return decision;
     const [rest] = sentencesIn(layout.text, next, lexicon);
     const limit = Math.min(itemAround(decision, context).end, decisions[i + 1]?.start ?? Infinity);
-    if (!rest || rest.end > limit || !/^\p{Lu}[^:]{1,400}[.;]$/u.test(sliceOf(layout.text, rest))) return decision;
+    if (!rest || rest.end > limit || !/^\p{L}[^:]{1,400}[.;]$/u.test(sliceOf(layout.text, rest))) return decision;
     const isOwn = (): boolean =>
       spansIn(context.votes, rest).length > 0 ||
       statementsIn(rest, segmented, reading.context).some(({ kind }) => kind !== 'other');
-    if (!needsWord(block, segmented) && (!isWrapped(block, next, segmented) || isOwn())) return decision;
+    const goesOn = /^[\p{L}\d,]\n\p{Ll}{2}/u.test(layout.text.slice(decision.end - 1, rest.end))
+      ? spansIn(context.votes, rest).length === 0 || spansIn(context.votes, decision).length > 0
+      : !block.cell && (needsWord(block, segmented) || (isWrapped(block, next, segmented) && !isOwn()));
+    if (!goesOn) return decision;
     const passages = decision.passages?.map((each, j, all) => (j === all.length - 1 ? hull([each, rest]) : each));
     return { ...decision, end: rest.end, ...(passages && { passages }) };
   });

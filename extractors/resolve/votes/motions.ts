@@ -3,7 +3,9 @@
 import { type DecisionAnnotation, passagesOf, type VoteAnnotation } from '#extractors/annotations/annotation.ts';
 import { hull, overlap, sameSpan, sharedLength, spansIn } from '#extractors/annotations/spans.ts';
 import type { Scope } from '#extractors/parse/context.ts';
-import { rankNamedIn, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
+import { rankNamedIn } from '#extractors/parse/decisions/main-motions.ts';
+import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import type { Statement } from '#extractors/parse/statements/statements.ts';
 import { factsIn } from '#extractors/parse/votes/vote-text.ts';
 import type { Span } from '#extractors/text/span.ts';
@@ -17,14 +19,12 @@ export function voteEndsAtNextMotion(votes: readonly Vote[], context: VoteContex
     const own = all.filter(({ unit }) => sharedLength(textOf(vote), [unit]) > 0);
     const settled = own.findIndex((each) => each.vote.result !== null);
     const isAmended = ({ unit: { start } }: Statement): boolean =>
-      all.some(
-        ({ kind, unit }) =>
-          unit.start < start && wordingKinds.has(kind) && rankOfMotion(unit.folded, lexicon) === 'amendment',
-      );
+      all.some(({ unit }) => unit.start < start && hasPhrase(resultMatchers(lexicon).amendments, unit.folded));
     const isOnMain = (each: Statement): boolean =>
       own[settled]?.vote.result === 'pass' &&
       rankNamedIn(own[settled].unit.folded, lexicon) !== 'main' &&
       rankNamedIn(each.unit.folded, lexicon) === 'main' &&
+      own.some((later) => later.unit.start >= each.unit.start && later.vote.result) &&
       isAmended(each);
     const next = own
       .slice(settled < 0 ? own.length : settled + 1)
@@ -39,8 +39,6 @@ export function voteEndsAtNextMotion(votes: readonly Vote[], context: VoteContex
     return isHeld && !isMarked ? [first, partOf(vote, rest, result)] : [first];
   });
 }
-
-const wordingKinds: ReadonlySet<Statement['kind']> = new Set(['motion', 'resolution']);
 
 /** It names a mover, and the words of a resolution follow. */
 function movesNext(statement: Statement, all: readonly Statement[]): boolean {

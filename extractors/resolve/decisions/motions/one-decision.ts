@@ -65,7 +65,7 @@ function add(row: Row, rows: Row[], context: DecisionContext): void {
   const { motion, decision } = row;
   const same = rows.findLast((each) => each.motion === motion);
   const main = rows.findLast((each) => each.motion.rank === 'main' || each.motion === motion.restates);
-  const isOnce = follows(context, motionConventions.restatement);
+  const isOnce = !main?.motion.isReplaced && follows(context, motionConventions.restatement);
   if (same && follows(context, conventionOf(same.decision, decision, context)))
     same.decision = withResult(same.decision, decision, same === rows.at(-1), context.rules.segmented);
   else if (main && !same && isOnce && isPrintedText(main, row, context)) main.decision = withText(main, row, context);

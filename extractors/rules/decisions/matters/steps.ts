@@ -130,6 +130,7 @@ export function mattersOf(statements: readonly Statement[], text: MatterText): M
     if (text.taken.has(at)) return;
     const entry = { matters, statement, at, text };
     if (isVoteApart(entry)) {
+      if (statement.kind === 'dropped') return;
       // The motions above it may be decisions, so they are proposed.
       if (!text.isOnAnother([], statement))
         matters.splice(0, Infinity, ...matters.map((each) => (each.open ? { ...each, isAnswered: true } : each)));
