@@ -14,7 +14,7 @@ import { memoised } from '../text/memoised.ts';
 import type { Span } from '../text/span.ts';
 import type { Label } from './labels.ts';
 
-export interface Verdict extends Label {
+export interface RuleFinding extends Label {
   /** What the rules have located, with all its parts. */
   readonly annotation: FactAnnotation;
   readonly rule: string;
@@ -29,7 +29,7 @@ export interface Verdict extends Label {
   readonly related?: readonly Span[];
 }
 
-export const verdictsOf = memoised((rules: Annotated): readonly Verdict[] => {
+export const verdictsOf = memoised((rules: Annotated): readonly RuleFinding[] => {
   const own = rules.annotations.filter((each) => each.role !== 'not-fact' && each.role !== 'closed');
   const byLink = Map.groupBy(own, (each) => ('link' in each ? each.link : undefined));
   const related = ({ link, role }: DecisionAnnotation | VoteAnnotation): Span[] =>
@@ -41,10 +41,10 @@ function verdictsAt(
   annotation: FactAnnotation,
   related: (annotation: DecisionAnnotation | VoteAnnotation) => Span[],
   { segmented, reading: { context } }: Annotated,
-): Verdict[] {
+): RuleFinding[] {
   const { text } = segmented.layout;
   const { role, confidence } = annotation;
-  const at = (span: Span, rule = ruleOf(annotation)): Verdict => {
+  const at = (span: Span, rule = ruleOf(annotation)): RuleFinding => {
     const own = hull([span]);
     return { ...own, entry: own, passages: [own], role, rule, confidence, annotation };
   };

@@ -207,10 +207,37 @@ testFacts([
   ]),
   ...rows('A decision is a whole sentence', quoted, [
     whole(['Motion by Voss to repair the roof, Second by', 'Councillor Nandy.'], 'Motion carried 4-2.'),
-    whole(['Voss moved to give the repair of the library roof to', 'Harbour Builders for $9,000.'], 'Motion carried 4-2.'),
-    whole(['Voss moved to give the repair of the library roof to Harbour', 'Builders of Port Alder.'], 'Motion carried 4-2.'),
-    whole(['Resolved that the repair of the library roof be given to the builders whom the', 'City         and           PUC            have          chosen', 'together, and that it be done this summer.'], '!Carried'),
-    whole(['Resolved that the repair be given       to the builders whom the City and', 'the library board have chosen       together, for a price of $9,000,', 'and that it be done this summer.'], '!Carried'),
-    whole(['Resolved that the repair of the library roof be given this summer to the firm of', 'Holm and Sons, for the price of            $9,000 plus           HST', 'as quoted, and that it be done this summer.'], '!Carried'),
+    whole(
+      ['Voss moved to give the repair of the library roof to', 'Harbour Builders for $9,000.'],
+      'Motion carried 4-2.',
+    ),
+    whole(
+      ['Voss moved to give the repair of the library roof to Harbour', 'Builders of Port Alder.'],
+      'Motion carried 4-2.',
+    ),
+    whole(
+      [
+        'Resolved that the repair of the library roof be given to the builders whom the',
+        'City         and           PUC            have          chosen',
+        'together, and that it be done this summer.',
+      ],
+      '!Carried',
+    ),
+    whole(
+      [
+        'Resolved that the repair be given       to the builders whom the City and',
+        'the library board have chosen       together, for a price of $9,000,',
+        'and that it be done this summer.',
+      ],
+      '!Carried',
+    ),
+    whole(
+      [
+        'Resolved that the repair of the library roof be given this summer to the firm of',
+        'Holm and Sons, for the price of            $9,000 plus           HST',
+        'as quoted, and that it be done this summer.',
+      ],
+      '!Carried',
+    ),
   ]),
 ]);

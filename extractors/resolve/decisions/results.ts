@@ -42,7 +42,8 @@ function resultOfMotion(decision: Decision, hasMainVerb: boolean, setting: Setti
   if (delay && motion.form === 'moved' && !fateOf(motion)) return { fate: 'postponed', words: delay.words };
   const result = resultOf(motion);
   if (!result || decision.isListed) return undefined;
-  if (result.fate === 'carried') return !result.words || motions.some(({ parent }) => parent === motion) ? result : undefined;
+  if (result.fate === 'carried')
+    return !result.words || motions.some(({ parent }) => parent === motion) ? result : undefined;
   // "It was agreed not to vote on the motion. The council accepted the plan."
   const rest = { start: Math.min(result.words?.end ?? Infinity, decision.end), end: decision.end };
   // "Approved. The Liberals' proposal found no majority."

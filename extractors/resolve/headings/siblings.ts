@@ -3,7 +3,7 @@ import type { Line } from '#extractors/layout/model.ts';
 import { labelRole } from '#extractors/outline/sections/labels.ts';
 import type { Candidate } from '#extractors/tagger/decode/candidates.ts';
 import { accepted, isAccepted, sameVerdict } from '#extractors/tagger/decode/choice.ts';
-import type { Verdict } from '#extractors/tagger/verdicts.ts';
+import type { RuleFinding } from '#extractors/tagger/verdicts.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Heading, maxMarkGap, type Outline, proposedHeadings, textBelow } from './outline.ts';
 
@@ -28,7 +28,7 @@ function doubtedSiblings(from: number, outline: Outline): Candidate[] {
 
 /** Bold headings stand if they are numbered without a gap or complete their level. Others must complete a list or name a part. */
 export function sequenceIsWhole(headings: readonly Heading[], outline: Outline): readonly Heading[] {
-  const isSure = ({ annotation, confidence }: Verdict): boolean =>
+  const isSure = ({ annotation, confidence }: RuleFinding): boolean =>
     annotation.role === 'heading' && annotation.number !== null && annotation.level === 1 && confidence >= sureSequence;
   const isBold = (line: Line | undefined): boolean => Boolean(line?.bold || line?.boldLead);
   const isLabel = (title: Span): boolean => labelRole(sliceOf(outline.folded, title), outline.lexicon) === 'decision';
@@ -54,7 +54,7 @@ export function sequenceIsWhole(headings: readonly Heading[], outline: Outline):
 
 /** If the rules' items are one list without a gap, and the network finds no item outside it, each entry with text is one. */
 function restOfList(headings: readonly Heading[], outline: Outline): Heading[] {
-  const isTop = ({ annotation }: Verdict): boolean => annotation.role === 'heading' && annotation.level === 1;
+  const isTop = ({ annotation }: RuleFinding): boolean => annotation.role === 'heading' && annotation.level === 1;
   const candidates = accepted(outline, 'heading', isTop).filter(
     (each) => each.verdict && sameVerdict(each) && isTop(each.verdict),
   );

@@ -4,7 +4,7 @@ import { barredBy, bars, type Region, type RegionKind } from '#extractors/annota
 import { hull, united } from '#extractors/annotations/spans.ts';
 import { outcomeIn } from '#extractors/parse/decisions/outcome.ts';
 import type { Tagging } from '#extractors/tagger/decode/choice.ts';
-import type { Verdict } from '#extractors/tagger/verdicts.ts';
+import type { RuleFinding } from '#extractors/tagger/verdicts.ts';
 import { memoised } from '#extractors/text/memoised.ts';
 import { outside, overlaps, type Span } from '#extractors/text/span.ts';
 import { constrained, type Resolved } from '../constraints.ts';
@@ -35,7 +35,7 @@ export function withRegions(given: Tagging): Tagging {
   const tagging = { ...given, regions: regionsOf(given) };
   const histories = unwaived(tagging.regions, given.waived).filter(({ kind }) => foreign.includes(kind));
   // Candidates that share a verdict must still share one.
-  const own = memoised((verdict: Verdict) => ownVerdict(verdict, histories));
+  const own = memoised((verdict: RuleFinding) => ownVerdict(verdict, histories));
   const candidates = given.candidates.flatMap((candidate) => {
     const verdict = candidate.verdict && own(candidate.verdict);
     const each =
@@ -49,7 +49,7 @@ export function withRegions(given: Tagging): Tagging {
 }
 
 /** The rules may have missed a history, and taken an outcome, a count or a linked fact from it. */
-function ownVerdict(verdict: Verdict, histories: readonly Span[]): Verdict | undefined {
+function ownVerdict(verdict: RuleFinding, histories: readonly Span[]): RuleFinding | undefined {
   if (!verdict.related) return verdict;
   const isEarlier = (span: Span): boolean => histories.some((history) => overlaps(history, span));
   const words = verdict.annotation.role === 'decision' && verdict.annotation.outcomeWords;

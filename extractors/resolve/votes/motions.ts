@@ -5,9 +5,9 @@ import { hull, overlap, sameSpan, sharedLength, spansIn } from '#extractors/anno
 import type { Scope } from '#extractors/parse/context.ts';
 import { rankNamedIn } from '#extractors/parse/decisions/main-motions.ts';
 import { resultMatchers } from '#extractors/parse/decisions/rulings.ts';
-import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import type { Statement } from '#extractors/parse/statements/statements.ts';
 import { factsIn } from '#extractors/parse/votes/vote-text.ts';
+import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { outside, statementsAround, textOf, type Vote, type VoteContext } from './context.ts';
 

@@ -7,7 +7,7 @@ import { untalliedMovers } from '#extractors/parse/votes/untallied.ts';
 import { bestValue } from '#extractors/tagger/decode/candidates.ts';
 import { accepted, sameVerdict, sourced } from '#extractors/tagger/decode/choice.ts';
 import { attributes } from '#extractors/tagger/labels.ts';
-import type { Verdict } from '#extractors/tagger/verdicts.ts';
+import type { RuleFinding } from '#extractors/tagger/verdicts.ts';
 import type { Span } from '#extractors/text/span.ts';
 import { type Constraints, constrained, type Resolved } from '../constraints.ts';
 import { type DecisionContext, isAboutAnother, itemAround } from '../decisions/context.ts';
@@ -79,7 +79,7 @@ function onEach(
 }
 
 /** The rules have read counts, or a motion with its mover and either its defeat or a seconder and result. */
-function isCertain({ vote, result }: Verdict): boolean {
+function isCertain({ vote, result }: RuleFinding): boolean {
   return (
     vote !== undefined &&
     (isCounted(vote) || Boolean(vote.parts?.mover && (vote.parts.seconder ? result !== 'unstated' : result === 'fail')))

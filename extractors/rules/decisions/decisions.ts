@@ -82,21 +82,10 @@ function ownOutcome({ matter }: DecisionCandidate, segmented: Segmented, context
   return { outcome: recommendedOutcome(reported?.outcome), span: reported?.span ?? text };
 }
 
-/**
- * The deciding sentence gives the outcome, not its antecedent: "… til neste møte. Godkjent." With several
- * contested votes, the last counts.
- */
-function reportedIn(matter: Matter, segmented: Segmented): FoundOutcome | null {
-  const { kind, deciding, texts, said, vote, earlier } = matter;
+/** The deciding sentence is read, and not its antecedent: "… til neste møte. Godkjent." */
+function reportedIn({ kind, deciding, texts, said }: Matter, segmented: Segmented): FoundOutcome | null {
   const besides = said ? outcomeIn(segmented, said) : null;
   if (besides) return besides;
-  const last = earlier.some(({ majority, result }) => majority !== 'unanimous' || result === 'fail')
-    ? outcomeIn(segmented, vote.spans)
-    : null;
-  if (last && outcomeIn(segmented, texts)?.outcome !== 'recommended') return last;
-  const isFollowedUp = kind === 'motion' && !matter.apart && texts.length > 1 && vote.result === null;
-  const followUp = isFollowedUp ? outcomeIn(segmented, texts.slice(-1)) : null;
-  if (followUp && followUp.outcome !== 'adopted') return followUp;
   const refersBack = kind === 'bare' || kind === 'formal' || kind === 'soft';
   return refersBack && deciding && texts.length > 1
     ? outcomeWithAntecedent(segmented, deciding, texts)

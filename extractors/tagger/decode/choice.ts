@@ -7,7 +7,7 @@ import { byStart } from '#extractors/annotations/spans.ts';
 import type { Annotated } from '#extractors/assemble/draft.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Role } from '../labels.ts';
-import type { Verdict } from '../verdicts.ts';
+import type { RuleFinding } from '../verdicts.ts';
 import type { Candidate } from './candidates.ts';
 import { decoding, thresholds } from './settings.ts';
 
@@ -29,7 +29,7 @@ export interface Outlined extends Tagging {
 }
 
 /** Tells the verdicts of the rules that are accepted whatever the network says. */
-type Certain = (verdict: Verdict) => boolean;
+type Certain = (verdict: RuleFinding) => boolean;
 
 function isChosen(candidate: Candidate, { isAdapted }: Tagging, isCertain?: Certain): boolean {
   const { verdict, agreement } = candidate;
@@ -68,7 +68,7 @@ export function acceptedOnce({ rules, candidates }: Tagging, role: Role): Candid
 }
 
 /** The verdict of the rules, if it differs from the candidate only in its edges. */
-export function sameVerdict({ verdict, agreement }: Candidate): Verdict | undefined {
+export function sameVerdict({ verdict, agreement }: Candidate): RuleFinding | undefined {
   return agreement >= thresholds.sameVerdict ? verdict : undefined;
 }
 

@@ -1,10 +1,10 @@
-// Finds the earlier matter that a statement belongs to.
+// Finds the neighbouring matter whose spans a statement extends.
 //
 //   Ek moved to adopt the plan.  /  (discussion)  /  Carried.     the motion still open
 
 import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
-import type { Statement } from '#extractors/parse/statements/statements.ts';
-import { hasVoteDetails, type Matter } from './matters.ts';
+import type { Statement, StatementKind } from '#extractors/parse/statements/statements.ts';
+import { hasVoteDetails, type Matter, type MatterText } from './matters.ts';
 
 /** The nearest motion above, if no result has followed it. Which motion a later result is on, only `resolve` says. */
 export function pendingMotion(matters: readonly Matter[]): Matter | undefined {
@@ -50,3 +50,20 @@ export function isVoteOn({ kind, vote, texts, deciding }: Matter, { unit, vote: 
   const isAlone = unit.first && unit.words <= t.majorityWords && (texts.length > 1 || !deciding?.listed || unit.listed);
   return kind === 'formal' && !vote.held && stated.held && isAlone;
 }
+
+/** A result that names another motion than the nearest one, or follows that one's result while an earlier motion has none. */
+export function isVoteApart(matters: readonly Matter[], statement: Statement, text: MatterText): boolean {
+  const last = matters.at(-1);
+  const nearest = pendingMotion(matters) ?? (last?.kind === 'tally' ? undefined : last);
+  if (!statement.vote.held || statement.kind === 'motion' || !last) return false;
+  if (nearest && (nearest.open || statement.kind === 'tally') && text.isOnAnother(nearest.texts, statement))
+    return true;
+  const isSecond = statement.vote.result !== null && last.vote.result !== null && !nearest?.open;
+  return (
+    isSecond &&
+    resultKinds.has(statement.kind) &&
+    matters.some((each) => each.open || (each.vote.mover && !each.vote.held))
+  );
+}
+
+const resultKinds: ReadonlySet<StatementKind> = new Set(['result', 'verdict', 'tally']);

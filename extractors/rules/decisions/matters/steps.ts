@@ -1,4 +1,4 @@
-// Groups statements into matters. One handler per statement kind opens, extends or settles a matter.
+// Groups neighbouring statements into the spans of decisions and votes, with one handler for each kind of statement.
 //
 //   motion → seconding → (discussion) → result, tally     one matter: text = motion and seconding, vote = the rest
 //   formal statement                                one matter, with its own vote if it reports one
@@ -9,7 +9,16 @@ import { joinedFacts, noVote, type VoteFacts } from '#extractors/parse/votes/vot
 import type { Span } from '#extractors/text/span.ts';
 import { isLabelLine, isLone, leadsTally } from '../forms.ts';
 import { hasVoteDetails, type Matter, type MatterText } from './matters.ts';
-import { awaitsResult, isUnmoved, isVoteOn, motionAbove, pendingMotion, precedes, recent } from './pending-matters.ts';
+import {
+  awaitsResult,
+  isUnmoved,
+  isVoteApart,
+  isVoteOn,
+  motionAbove,
+  pendingMotion,
+  precedes,
+  recent,
+} from './pending-matters.ts';
 
 /** A statement being entered into the matters found so far. */
 export interface Entry {
@@ -129,7 +138,7 @@ export function mattersOf(statements: readonly Statement[], text: MatterText): M
   statements.forEach((statement, at) => {
     if (text.taken.has(at)) return;
     const entry = { matters, statement, at, text };
-    if (isVoteApart(entry)) {
+    if (isVoteApart(matters, statement, text)) {
       if (statement.kind === 'dropped') return;
       // The motions above it may be decisions, so they are proposed.
       if (!text.isOnAnother([], statement))
@@ -143,23 +152,6 @@ export function mattersOf(statements: readonly Statement[], text: MatterText): M
   });
   return matters;
 }
-
-/** A result that names another motion than the nearest one, or follows that one's result while an earlier motion has none. */
-function isVoteApart({ matters, statement, text }: Entry): boolean {
-  const last = matters.at(-1);
-  const nearest = pendingMotion(matters) ?? (last?.kind === 'tally' ? undefined : last);
-  if (!statement.vote.held || statement.kind === 'motion' || !last) return false;
-  if (nearest && (nearest.open || statement.kind === 'tally') && text.isOnAnother(nearest.texts, statement))
-    return true;
-  const isSecond = statement.vote.result !== null && last.vote.result !== null && !nearest?.open;
-  return (
-    isSecond &&
-    resultKinds.has(statement.kind) &&
-    matters.some((each) => each.open || (each.vote.mover && !each.vote.held))
-  );
-}
-
-const resultKinds: ReadonlySet<StatementKind> = new Set(['result', 'verdict', 'tally']);
 
 type Opening = Pick<Matter, 'texts' | 'vote'> & Partial<Matter>;
 
