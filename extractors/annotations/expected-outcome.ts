@@ -3,7 +3,7 @@ import type { Outcome } from '#schemas/record.ts';
 import type { DecisionAnnotation } from './annotation.ts';
 import { outcomeOf } from './outcome-table.ts';
 
-/** The rules only propose, so this is all that their decisions have. It weighs the readings of other sources. */
+/** The rules only propose, so this is all that their decisions have. It weighs other sources' readings, and fills drafts. */
 export function expectedOutcome({ outcome, proposal }: DecisionAnnotation): Outcome {
   return outcome ?? (proposal ? outcomeOf(proposal).outcome : 'unknown');
 }

@@ -2,6 +2,7 @@
 
 import type { Decision } from '#schemas/record.ts';
 import { type DecisionAnnotation, passagesOf, ruleOf } from '../annotations/annotation.ts';
+import { expectedOutcome } from '../annotations/expected-outcome.ts';
 import { spansIn } from '../annotations/spans.ts';
 import type { Lexicon } from '../languages/lexicon.ts';
 import { evidenceOf } from '../layout/evidence.ts';
@@ -41,7 +42,7 @@ function decisionAt(annotation: DecisionAnnotation, scope: Scope): Decision {
   const passages = withoutAssignees(passagesOf(annotation), segmented);
   const printed = (span: Span | null | undefined): string | null => (span ? sliceOf(layout.text, span) : null);
   const stated = outcomeIn(segmented, passages);
-  const { outcome = 'unknown', outcomeWords } = annotation;
+  const [outcome, { outcomeWords }] = [expectedOutcome(annotation), annotation];
   const parts = partsIn(segmented, passages);
   return {
     id: '',

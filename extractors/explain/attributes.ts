@@ -1,5 +1,7 @@
 // Describes the attributes of a candidate, such as `outcome adopted (adopted 0.81, then noted 0.12)`.
+
 import type { FactAnnotation } from '../annotations/annotation.ts';
+import { expectedOutcome } from '../annotations/expected-outcome.ts';
 import { recordFields, type Sum } from '../assemble/details/amounts/states.ts';
 import { type Attribute, attributeNames, attributes } from '../tagger/labels.ts';
 import { type Span, sliceOf } from '../text/span.ts';
@@ -52,7 +54,7 @@ function statedBy(annotation: NonNullable<Entry['annotation']>, text: string): S
     case 'decision': {
       const passages = annotation.passages?.length ?? 1;
       return {
-        outcome: annotation.outcome,
+        outcome: expectedOutcome(annotation),
         reason: annotation.isLinked ? annotation.reason : null,
         passages: passages > 1 ? passages : null,
       };

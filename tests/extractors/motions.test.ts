@@ -19,7 +19,7 @@ const motion = (text: string, rank: Rank, isFormal: boolean): Step => [
     type: 'motion',
     rank,
     isFormal,
-    hasMover: isFormal,
+    movers: isFormal ? { mover: span } : undefined,
     isSeconded: isFormal,
     isNamedInResult: false,
     ownWords: 3,
