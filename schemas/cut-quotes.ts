@@ -1,4 +1,4 @@
-// Marks the words of a decision that stop before their sentence does. A record has them as printed; outputs show the cut.
+// Marks the words of a decision that stop before their sentence does. The record has them as printed.
 import type { Decision, Item } from './record.ts';
 
 /** With an ellipsis after its text and after its operative text, where they are cut. */

@@ -3,7 +3,7 @@ import type { Outcome } from '#schemas/record.ts';
 import type { DecisionAnnotation } from './annotation.ts';
 import { outcomeOf } from './outcome-table.ts';
 
-/** The rules only propose, so this is all that their decisions have. It weighs other sources' readings, and fills drafts. */
+/** The rules give no outcome. This stands in for one in drafts, and where their reading weighs another's. */
 export function expectedOutcome({ outcome, proposal }: DecisionAnnotation): Outcome {
   return outcome ?? (proposal ? outcomeOf(proposal).outcome : 'unknown');
 }

@@ -62,7 +62,7 @@ function isInParagraph(line: Line, above: Row | undefined, below: Row | undefine
   return gaps.length > 1 && after !== undefined && !beside && isNeighbour(after) && !/[.:!?]$/u.test(line.text);
 }
 
-/** However uneven its gaps: the line above runs across them all, and one sentence goes on from there to the line below. */
+/** However uneven its gaps: the line above runs across them, and its sentence goes on to the line below. */
 function isInsideSentence({ lines }: Row, above: Row | undefined, below: Row | undefined): boolean {
   const [first, last, before] = [lines[0], lines.at(-1), proseOf(above)];
   const [after, beside] = below?.lines ?? [];

@@ -1,4 +1,4 @@
-// Proposes the decisions and votes of an item, with what their words mean. `resolve/decisions` gives them their outcomes.
+// Proposes the decisions and votes of an item, with what their words mean. It gives no outcome.
 
 import type { DecisionAnnotation, VoteAnnotation } from '#extractors/annotations/annotation.ts';
 import { passagesOf } from '#extractors/annotations/annotation.ts';

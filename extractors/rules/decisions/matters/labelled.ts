@@ -12,7 +12,6 @@ import type { Statement } from '#extractors/parse/statements/statements.ts';
 import { voteMatchers } from '#extractors/parse/votes/matchers.ts';
 import { noVote, type VoteFacts } from '#extractors/parse/votes/vote-facts.ts';
 import {
-  firstPhrase,
   hasPhrase,
   listMatcher,
   type PhraseMatcher,
@@ -56,7 +55,10 @@ export function labelledMatter(
   ).map(({ unit }) => unit);
   if (!texts.length) return null;
   const numbered = own.find((statement) => isNumberOnly(statement, lexicon))?.unit;
-  const rounds = roundsOf(votesOf(statements, lexicon), layout.text);
+  const rounds = roundsOf(
+    statements.map(({ vote }) => vote),
+    layout.text,
+  );
   const stated = rounds.at(-1) ?? noVote;
   const vote = worded.length === 0 && isVerdictOnly(statements, stated) ? noVote : stated;
   return {
@@ -70,17 +72,6 @@ export function labelledMatter(
     ...(numbered && { numbered }),
     at: statements.length,
   };
-}
-
-/** After a defeat, an approval with its own winning tally is a new vote: "The plan was then approved 5-2." */
-function votesOf(statements: readonly Statement[], lexicon: Lexicon): VoteFacts[] {
-  const defeat = statements.findIndex(({ vote }) => vote.result === 'fail');
-  return statements.map(({ vote, unit, kind }, i) => {
-    const { yes, no } = vote.counts;
-    if (defeat < 0 || i <= defeat || kind !== 'formal' || vote.result || no === null || (yes ?? 0) <= no) return vote;
-    const outcome = firstPhrase(decisionMatchers(lexicon).outcomes, unit.folded, unit.keys)?.meaning;
-    return outcome === 'adopted' ? { ...vote, result: 'pass' } : vote;
-  });
 }
 
 /** Drops the meeting's closing sentence from the last item. */

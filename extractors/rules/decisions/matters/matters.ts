@@ -54,8 +54,6 @@ export interface MatterText {
   readonly confirms: (statement: Statement) => boolean;
   /** Does a motion have wording besides the names of its movers? */
   readonly worded: (statement: Statement) => boolean;
-  /** Does a sentence state an outcome without naming its subject? */
-  readonly subjectless: (statement: Statement) => boolean;
   /** Does a verdict say by itself that a vote was held: "Carried."? "Adopted." does not. */
   readonly carries: (statement: Statement) => boolean;
   /** Does the wording of a motion follow the sentence that names its mover, perhaps as a resolution? */

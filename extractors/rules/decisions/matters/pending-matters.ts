@@ -51,7 +51,7 @@ export function isVoteOn({ kind, vote, texts, deciding }: Matter, { unit, vote: 
   return kind === 'formal' && !vote.held && stated.held && isAlone;
 }
 
-/** A result that names another motion than the nearest one, or follows that one's result while an earlier motion has none. */
+/** A result that names another motion than the nearest, or follows that one's while an earlier motion has none. */
 export function isVoteApart(matters: readonly Matter[], statement: Statement, text: MatterText): boolean {
   const last = matters.at(-1);
   const nearest = pendingMotion(matters) ?? (last?.kind === 'tally' ? undefined : last);

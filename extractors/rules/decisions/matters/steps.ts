@@ -55,7 +55,7 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
     const aside = motion?.apart || isLabelLine(entry.statement.unit) || leadsTally(entry.statement);
     const texts = motion && aside ? motion.texts : motion && withUnit(motion, entry);
     if (motion && texts) add(entry, motion, { texts, open: entry.statement.vote.result === null });
-    else if (entry.statement.vote.result !== null && entry.text.worded(entry.statement)) decided(entry, 'formal');
+    else if (entry.statement.vote.result !== null && entry.text.worded(entry.statement)) decides(entry, 'formal');
     else if (entry.statement.vote.mover && entry.statement.vote.seconder) movedBefore(entry);
     else proposedBefore(entry);
   },
@@ -66,7 +66,7 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
     const isCountedDefeat = statement.vote.result === 'fail' && statement.vote.counts.no !== null;
     const isOwn =
       alone && !statement.spoken && (text.hasPending() || (says && (isCountedDefeat || text.confirms(statement))));
-    if (isOwn) decided(entry, 'formal');
+    if (isOwn) decides(entry, 'formal');
     else settle(entry);
   },
   verdict: (entry) => {
@@ -98,7 +98,7 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
   standing: (entry) => {
     const motion = recent(entry.matters, entry.at);
     if (motion?.kind === 'motion') add(entry, motion, { texts: withUnit(motion, entry), open: false });
-    else if (entry.text.confirms(entry.statement)) decided(entry, 'formal');
+    else if (entry.text.confirms(entry.statement)) decides(entry, 'formal');
   },
   closing: (entry) => {
     const motion = recent(entry.matters, entry.at);
@@ -107,7 +107,7 @@ const steps: Readonly<Partial<Record<StatementKind, Step>>> = {
   formal: (entry) => {
     const motion = recent(entry.matters, entry.at);
     if (motion && confirmedBy(motion, entry)) add(entry, motion, { texts: withUnit(motion, entry), open: false });
-    else decided(entry, 'formal');
+    else decides(entry, 'formal');
   },
   soft: (entry) => open(entry, { texts: entry.text.textOf(entry.statement, entry.at), vote: entry.statement.vote }),
   bare: (entry) => {
@@ -146,9 +146,7 @@ export function mattersOf(statements: readonly Statement[], text: MatterText): M
       open(entry, { kind: 'tally', texts: [statement.unit], vote: statement.vote });
       return;
     }
-    const voted = matterVotedOn(entry);
-    if (voted) add(entry, voted, {});
-    else steps[statement.kind]?.(entry);
+    steps[statement.kind]?.(entry);
   });
   return matters;
 }
@@ -219,7 +217,7 @@ function proposedBefore(entry: Entry): void {
 }
 
 /** Opens a decision with any pending tally, or continues a series of joined clauses. */
-function decided(entry: Entry, kind: StatementKind): void {
+function decides(entry: Entry, kind: StatementKind): void {
   const unfinished = recent(entry.matters, entry.at, 1);
   if (unfinished && entry.text.runsInto(unfinished, entry.statement)) {
     add(entry, unfinished, { texts: withUnit(unfinished, entry) });
@@ -256,24 +254,11 @@ function settle(entry: Entry): void {
   if (unsettled || (motion.kind === 'motion' && motion.vote.ballots.length === 0)) add(entry, motion, { open: false });
 }
 
-/**
- * "The council buys the pump. ~Approved unanimously.~": a subjectless result after a decision that has no
- * vote yet.
- */
-function matterVotedOn({ matters, statement, at, text }: Entry): Matter | null {
-  const before = recent(matters, at, 1);
-  const { unit, vote } = statement;
-  const isDefeat = statement.kind === 'verdict' && vote.result === 'fail' && !unit.listed;
-  if (before?.kind === 'formal' && before.vote.result === null && isDefeat) return before;
-  if (before?.kind !== 'formal' || before.vote.held || unit.first || unit.words > t.majorityWords) return null;
-  return vote.majority !== null && text.subjectless(statement) ? before : null;
-}
-
 /** An outcome on a line of its own, or after the sentence it decides on: "Resolution No. 15, “…”. Adopted." */
 function bare(entry: Entry): void {
   const { statement, text } = entry;
   if (!isLone(statement)) {
-    decided(isMereOutcome(entry) ? { ...entry, statement: { ...statement, vote: noVote } } : entry, 'bare');
+    decides(isMereOutcome(entry) ? { ...entry, statement: { ...statement, vote: noVote } } : entry, 'bare');
     return;
   }
   const texts = text.textOf({ ...statement, kind: 'bare' }, entry.at);

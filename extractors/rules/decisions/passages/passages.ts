@@ -6,7 +6,6 @@
 import type { Segmented } from '#extractors/outline/model.ts';
 import { isOnAnother, rankNamedIn, rankOfMotion } from '#extractors/parse/decisions/main-motions.ts';
 import { decisionMatchers, matchesExcept } from '#extractors/parse/decisions/matchers.ts';
-import { lacksSubject } from '#extractors/parse/decisions/subjectless.ts';
 import { decisionThresholds as t } from '#extractors/parse/decisions/thresholds.ts';
 import { listBelow } from '#extractors/parse/statements/lists.ts';
 import {
@@ -49,7 +48,6 @@ export function passages(segmented: Segmented, statements: readonly Statement[])
       matchesExcept(formal, exclusions, unit.folded, unit.keys).length > 0 ||
       (unit.first && matchesExcept(bare, exclusions, unit.folded, unit.keys).some(({ start }) => start === 0)),
     worded: (statement) => ownWords(segmented, statement) > t.moverWords,
-    subjectless: ({ unit }) => lacksSubject(unit.folded, segmented.lexicon),
     carries: ({ unit }) => hasPhrase(voteMatchers(segmented.lexicon).carried, unit.folded, unit.keys),
     leadsOn: (at, mayResolve) =>
       leadsOn(segmented, statements, at) ||
