@@ -15,6 +15,7 @@ it.each([
   ['The Council resolved to sell the boat,', ' …'],
 ])('shows in the catalogue and in exports whether "%s" is cut', (text, mark) => {
   const whole = record.items[1];
+  if (!whole) throw new Error('The item was not found.');
   const item = { ...whole, decisions: whole.decisions.map((decision) => ({ ...decision, text })) };
   expect(decisionRows(item, idsOf(record), new Set(), 'en').map((row) => row.text)).toEqual([text + mark]);
   expect(item.decisions.map((decision) => decisionText(decision, item))).toEqual([text + mark]);

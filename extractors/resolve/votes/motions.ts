@@ -48,7 +48,7 @@ function movesNext(statement: Statement, all: readonly Statement[]): boolean {
 
 const outsideOf = (vote: Vote, cut: Span): Span[] => textOf(vote).flatMap((span) => outside(span, [cut]));
 
-function partOf({ source, confidence }: Vote, passages: Span[], result: Vote['result']): Vote {
+function partOf({ source, confidence }: Vote, passages: Span[], result: Vote['result'] = null): Vote {
   return { ...hull(passages), passages, role: 'vote', source, confidence, result };
 }
 
