@@ -65,8 +65,11 @@ export function withOwnMovers(
       const isRepeat = moved.some(({ movers }) => movers && spansIn(passagesOf(vote), movers.mover).length > 0);
       return isRepeat && !factsIn(passagesOf(vote), scope).held ? [] : vote;
     }
-    const { mover, seconder: _seconder, ...counts } = vote.parts ?? {};
-    if (mover && overlap(mover, owner.movers.mover) > 0) return vote;
-    return { ...vote, parts: { ...counts, ...owner.movers }, motion: passagesOf(owner).map((span) => hull([span])) };
+    const { mover, seconder, ...counts } = vote.parts ?? {};
+    const isBetween = ({ start }: Span): boolean => owner.end <= start && start < vote.start;
+    const isApart = [...decisions, ...(owner.otherVotes ?? [])].some(isBetween);
+    if (mover ? overlap(mover, owner.movers.mover) > 0 : !isApart) return vote;
+    const parts = { ...counts, ...(seconder && overlap(seconder, owner) > 0 && { seconder }), ...owner.movers };
+    return { ...vote, parts, motion: passagesOf(owner).map((span) => hull([span])) };
   });
 }

@@ -22,3 +22,10 @@
         !Beslutning
         Udvalget undlod at tage stilling til sagen.
       ballots: "-"
+- topic: Each of an item's votes keeps its seconder
+  cases:
+    - en: |-
+        Ek made a motion to close the hearing, Holm supported, all in favor, motion carried.
+        Lund made a motion to approve the road budget, Berg supported, all in favor, motion carried.
+      mover: Ek | Lund
+      seconder: Holm | Berg
