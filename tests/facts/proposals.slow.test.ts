@@ -87,7 +87,7 @@ it.each<[Code, string, string[]]>([
   ],
   [
     'da',
-    '!Beslutning\nRoklubben - ansøgningen imødekommes.\nElmeby Kor - ansøgningen imødekommes ikke.\nSkakklubben - ansøgningen imødekommes.',
+    '!Beslutning\nFølgende blev besluttet:\nRoklubben - ansøgningen imødekommes. Elmeby Kor - ansøgningen imødekommes ikke. Skakklubben - ansøgningen imødekommes.',
     ['adopted', 'rejected', 'adopted'],
   ],
   ['da', '!Beslutning\nTaget til efterretning med disse bemærkninger: Skolen høres om planen.', ['noted']],
@@ -98,6 +98,7 @@ it.each<[Code, string, string[]]>([
   ],
   ['da', '!Beslutning\nUdvalget ønsker at genoptage sagen, når udgifterne er opgjort.', ['postponed']],
   ['da', '!Beslutning\nRoklubben inviteres til næste møde om havnen.', ['adopted']],
+  ['da', '!Beslutning\nTiltrådte indstillingen, idet der til næste møde vedlægges en oversigt.', ['adopted']],
   ['sv', '!Beslut\nRapporten godkänns och översänds till kommunstyrelsen.', ['adopted']],
   ['en', 'Ek moved that the boat be sold.\nFor: 2. Against: 2.\n!Tied, Defeated', ['rejected']],
 ])('%s: %s', async (code, text, expected) => {

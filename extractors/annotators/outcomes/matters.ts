@@ -71,8 +71,11 @@ function captionedMatters({ draft: { segmented }, text }: Answer): PointVerdict[
     const entry = trimmed(printed, { start, end: captions[i + 1]?.start ?? text.end });
     const clauses = clausesIn({ start: end, end: entry.end }, segmented);
     // The model has seldom seen a verdict without its caption.
-    const first = clauses.slice(0, 1).map((each) => (isVerdict(each) ? each : listedClause(each, segmented)));
-    return { ...entry, points: [], clauses, ...reading(first, segmented) };
+    const clause = clauses
+      .slice(0, 1)
+      .flatMap((each) => [each, listedClause(each, segmented)])
+      .find(isVerdict);
+    return { ...entry, points: [], clauses, clause, lostMotions: [] };
   });
   const meanings = matters.flatMap(({ clause }) => clause?.meaning ?? []);
   return meanings.length >= minAnswered * matters.length && new Set(meanings).size > 1 ? matters : undefined;

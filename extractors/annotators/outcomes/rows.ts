@@ -83,7 +83,9 @@ export function rowOf(
   const motions = verdicts.flatMap(({ lostMotions }) => lostMotions);
   const passages = outside({ start, end }, motions, segmented.layout.text);
   const isUnsure = clauses.some((each) => each.chance < minSure || (passing.has(proposal.reading) && each.mayRefuse));
-  const doubtful = isUnsure || clauses.length === 0;
+  // The change to a proposal to refuse may be that something is granted.
+  const isChanged = proposal.asks === 'refuse' && proposal.reading === 'adopted-amended';
+  const doubtful = isUnsure || isChanged || clauses.length === 0;
   const stated = outcomeIn(segmented, clauses.slice(0, 1));
   const decision: DecisionAnnotation = {
     ...decisionAt(passages, whole, answer, motions),

@@ -39,7 +39,8 @@ export function wholeRows(verdict: PointVerdict, answer: Answer): readonly Decis
   const isDivided = outcomesOf({ verdict, proposals: all }).size > 1;
   const proposals = isDivided && !hasPoints ? [said] : all;
   const [{ outcome, reason } = outcomeOf(said)] = proposals.map(outcomeOf);
-  if (!isLearned(answer) && !(isDivided && hasPoints && host)) return undefined;
+  if (!isLearned(answer) && !(isDivided && hasPoints && (isAgreed || host?.proposal?.asks === 'refuse')))
+    return undefined;
   const isAsked = reason !== 'reader' && reason !== 'superiorConfirms';
   const isRight = !(isDivided && hasPoints) && (isAsked ? groupOf(host?.outcome) === groupOf(outcome) : isAgreed);
   const isLost = (each: Span): boolean => sharedLength([each], lostMotions) > 0;
@@ -116,7 +117,7 @@ function agrees(
   const clauses = spansIn(all, host);
   const isStated = clauses.some((each) => isVerdict(each) && groupOf(each.meaning) === read);
   // "Taget til efterretning. Udvalget besluttede at …", "Punkt 4 udgår. Dagsordenen godkendt."
-  if (clause.meaning === 'noted') return (carried.has(read) && host.outcome !== 'adopted-amended') || isStated;
+  if (clause.meaning === 'noted') return (carried.has(read) && clause.mainEnd === undefined) || isStated;
   if (isStated && referencesIn(clause, segmented).length > 0) return true;
   // "Udvalget vedtog, at der ikke må parkeres" sets a rule, and refuses no request.
   const words = sliceOf(folded, clause);
@@ -130,7 +131,7 @@ function agrees(
       clauses[0]?.end === host.end
     );
   if (read === 'rejected' && hasCue(detailWords(lexicon).opposing, folded, clause)) return true;
-  const isListed = groupOf(outcomeIn(segmented, [clause])?.outcome) === read;
+  const isListed = groupOf(outcomeIn(segmented, [{ ...clause, end: clause.mainEnd ?? clause.end }])?.outcome) === read;
   const isRefused = host.proposal?.asks === 'refuse' && !onlyAnswers(clause, draft) && clauses.length === 1;
   return carried.has(clause.meaning) && (read === 'recommended' || isListed || isRefused);
 }

@@ -2,6 +2,7 @@
 
 import { perLexicon } from '#extractors/languages/lexicon.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
+import { wordCount } from '#extractors/text/characters.ts';
 import { hasPhrase, listMatcher } from '#extractors/text/phrases/matcher.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Outcome } from '#schemas/record.ts';
@@ -18,6 +19,8 @@ export interface Clause extends Span {
   readonly chance: number;
   /** It may also refuse its matter, or put it off. */
   readonly mayRefuse: boolean;
+  /** Where the words that decide end, if a remark follows them. */
+  readonly mainEnd?: number;
   /** It is a member's proposal, up to the words that say that it carried. */
   readonly isCarried?: boolean;
 }
@@ -31,7 +34,9 @@ const ofMatter = [
 ] as const;
 /** Below this chance, a sentence is taken for a remark. */
 const minChance = 0.5;
-/** From this chance, a clause is not read again without its remark. */
+/** Words of a verdict that has no matter of its own. */
+const maxBareWords = 3;
+/** From this chance, the words before a remark may decide by themselves. */
 const minCertain = 0.9;
 /** From this chance of a refusal, an adoption is uncertain. */
 const minRefusal = 0.15;
@@ -46,19 +51,29 @@ export function isVerdict(clause: Clause): clause is Clause & { readonly meaning
   return clause.chance >= minChance && !['none', 'motion-lost', 'amendment-carried'].includes(clause.meaning);
 }
 
-/** Where a remark has left the model unsure, or looks like an amendment, the words before it decide: "~Anbefales~ med bemærkning om, at … ikke godkendes." */
+/** A clause is read by its main verb, and not by its remark: "~Anbefales~ med bemærkning om, at … ikke godkendes." */
 export function clauseAt({ start, end }: Span, segmented: Segmented): Clause {
   const { folded, lexicon } = segmented;
   if (!learned.includes(lexicon.language.code)) return listedClause({ start, end }, segmented);
   const whole = learnedClause({ start, end }, segmented);
-  if (whole.meaning === 'postponed' && onlySeemsToState('postponed', sliceOf(folded, whole), lexicon))
-    return { ...whole, meaning: 'none' };
-  if (whole.chance >= minCertain && whole.meaning !== 'adopted-amended') return whole;
   const words = folded.slice(start, end).matchAll(/(?<= )\p{L}{1,20}/gu);
   const remark = words.find(([word]) => lexicon.language.details.remarks.includes(word));
   const main = remark && learnedClause({ start, end: start + remark.index - 1 }, segmented);
-  const isPlain = main && main.chance >= minCertain && (main.meaning === 'recommended' || main.meaning === 'noted');
-  return isPlain && !refusals.includes(whole.meaning) ? { ...main, end, mayRefuse: whole.mayRefuse } : whole;
+  if (main && main.chance >= minCertain && outweighs(main, whole, folded))
+    return { ...main, end, mayRefuse: whole.mayRefuse, mainEnd: main.end };
+  const isLookAlike = whole.meaning === 'postponed' && onlySeemsToState('postponed', sliceOf(folded, whole), lexicon);
+  return isLookAlike ? { ...whole, meaning: 'none' } : whole;
+}
+
+function outweighs(main: Clause, whole: Clause, folded: string): boolean {
+  // "Tiltrådt, idet der til næste møde vedlægges en oversigt."
+  if (main.meaning === 'adopted')
+    return (
+      wordCount(folded, main.start, main.end) <= maxBareWords &&
+      ['adopted', 'postponed', 'referred'].includes(whole.meaning)
+    );
+  if ((main.meaning !== 'recommended' && main.meaning !== 'noted') || refusals.includes(whole.meaning)) return false;
+  return whole.chance < minCertain || whole.meaning === 'adopted-amended' || whole.meaning === main.meaning;
 }
 
 function learnedClause({ start, end }: Span, segmented: Segmented): Clause {
