@@ -9,7 +9,7 @@ import { factSpan } from '#extractors/annotations/spans.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
 import { partsIn } from '#extractors/parse/decisions/parts.ts';
 import { actOf } from '#extractors/parse/decisions/refusal.ts';
-import { isVerdict, listedClause } from '#extractors/parse/verdicts/meaning.ts';
+import { clauseAt, isVerdict } from '#extractors/parse/verdicts/meaning.ts';
 import { clausesIn, type PointVerdict, reading } from '#extractors/parse/verdicts/verdicts.ts';
 import { type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import type { Answer } from './answers.ts';
@@ -70,10 +70,10 @@ function captionedMatters({ draft: { segmented }, text }: Answer): PointVerdict[
   const matters = captions.map(({ start, end }, i): PointVerdict => {
     const entry = trimmed(printed, { start, end: captions[i + 1]?.start ?? text.end });
     const clauses = clausesIn({ start: end, end: entry.end }, segmented);
-    // The model has seldom seen a verdict without its caption.
+    // A very short verdict may show only with its caption.
     const clause = clauses
       .slice(0, 1)
-      .flatMap((each) => [each, listedClause(each, segmented)])
+      .flatMap((each) => [each, clauseAt({ start, end: each.end }, segmented)])
       .find(isVerdict);
     return { ...entry, points: [], clauses, clause, lostMotions: [] };
   });
