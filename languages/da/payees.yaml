@@ -10,7 +10,7 @@ links:
   - words: [af]
     after: [udføres, leveres, udført]
 purposeLinks: []
-organisations: ['*forening', '*klub', '*laug', '*korps']
+organisations: ['*forening', '*klub', '*laug', '*korps', lokalråd]
 offers: []
 agreements: []
 notLinks: [(henhold|forhold|videre|sendes|indstilles|anbefales|overføres) til,
@@ -22,7 +22,7 @@ applying: [(ansøgning*|andragende*) fra, (søger|ansøger|andrager) om, har (s�
 payers: [fra, (salg|sælge*) … til]
 fillers: [firmaet, foreningen, virksomheden]
 articles: []
-connectors: [og]
+connectors: [og, for]
 forms: []
 notPayees: ['*vej', '*gade', '*parken', '*projekt', '*projektet', '*pulje', '*puljen', '*budget', '*konto', '*kassen',
   '*udvalget', '*forvaltningen', '*planen', bilag, punkt, i alt, total, løn, moms, formanden, kassereren, borgmesteren]

@@ -27,3 +27,9 @@ ceilings: [ikke (mere|overstiger)]
 budgeting: ['(godkend*|vedtag*|vedtog) … (budget|budgettet|årsbudget*|driftsbudget*|budgetforslag*)', '(budget|budgettet|årsbudget*|driftsbudget*) [for] #',
   'budgettet … (godkendt|vedtaget|godkendes|vedtages)']
 budgetSources: [fra, i, inden for, indenfor, over, ud af, på … budget*, til … budget*, et budget, projekt*]
+grantTables:
+  asked: ['[an]søgt*', '[an]søger om', søges, ansøgningsbeløb*, ønsket]
+  recommended: [indstillet, indstilles, indstillede, '*indstilling', foreslået, foreslås, '*forslag', anbefalet]
+  granted: [bevilget, bevilliget, bevilges, bevilling, tildelt, tildeles, tildeling, besluttet, beslutning, tilskud, godkendt]
+  earlier: [tidligere, sidste, forrige, hidtil*]
+  sharing: [fordel*, uddel*, tildel*, bevilg*, ansøgningerne, imødekom*]

@@ -59,3 +59,9 @@ ceilings: ['(no|not) [to|be] [be] (greater|more|exceeding|in excess)', (up to a|
 budgeting: ['(adopt*|approv*|accept*|pass|passed|ratif*) … budget[s]', 'budget … (be|is|was) (adopted|approved|set)', '# [*] [*] budget (of|totaling|totalling|with)',
   'budget for [the] [fiscal|financial] [year] #']
 budgetSources: [from, in, within, under, against, into, over, out of, to the, for the … budget, with … budget, subject to, amend*, increas*, project, 'approv* (a|an)', accept* a]
+grantTables:
+  asked: [requested, request, applied for, sought]
+  recommended: [recommended, recommendation, proposed]
+  granted: [awarded, award, granted, approved, agreed]
+  earlier: [previous*, last, prior]
+  sharing: [allocat*, distribut*]

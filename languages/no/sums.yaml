@@ -26,3 +26,9 @@ ceilings: [ikke (mer|overstiger)]
 budgeting: ['(godkj*|vedt*) … (budsjett|budsjettet|årsbudsjett*|driftsbudsjett*|budsjettforslag*)', '(budsjett|budsjettet|årsbudsjett*|driftsbudsjett*) [for] #',
   'budsjettet … (godkjent|vedtatt|godkjennes|vedtas)']
 budgetSources: [fra, i, innenfor, over, på … budsjett*, til … budsjett*, et budsjett, prosjekt*]
+grantTables:
+  asked: ['[om]søkt*', søker om, søknadssum*, søknadsbeløp*]
+  recommended: [innstilt, '*innstilling', foreslått, '*forslag']
+  granted: [innvilget, bevilget, tildelt, tildeling, vedtak, tilskudd]
+  earlier: [tidligere, i fjor, forrige]
+  sharing: [fordel*, tildel*, innvilg*, bevilg*]

@@ -25,3 +25,9 @@ ceilings: [(inte|ej) (mer|överstiger|överstigande)]
 budgeting: ['(godkän*|anta|antar|antog|fastställ*) … (budget|budgeten|årsbudget*|driftbudget*|budgetförslag*)', '(budget|budgeten|årsbudget*|driftbudget*) [för] [år] #',
   'budgeten … (godkändes|antogs|fastställdes|godkänns|antas|fastställs)']
 budgetSources: [från, i, inom, ur, över, på … budget*, till … budget*, en budget, projekt*]
+grantTables:
+  asked: ['[an]sökt*', söker]
+  recommended: ['*förslag', föreslag*, föreslås]
+  granted: [beviljat, beviljas, beviljad, beslut, tilldela*]
+  earlier: [tidigare, förra, föregående]
+  sharing: [fördel*, bevilja*, tilldela*]

@@ -9,6 +9,8 @@ it.each([
   ['Paint £10\nNails £25\nWood £70\nGlue £3\nTotal £108', true],
   ['Lot 1 £3100 or £12400, lot 2 £1700 or £6800, lot 3 £2300 or £9200', true],
   ['£800, or £1000 with tax', true],
+  ['Hall £35000\nThis year £8000\nNext year £27000\nDrains £5300\nFence £410', true],
+  ['Fence £410\nDrains £5300\nThis year £8000\nNext year £27000\nHall £35000', true],
   ['Bench £600\nMowing £330', false],
   ['£500 for a bench and £330 for mowing', false],
   ['Paint £10\nNails £20\nWood £70\nGlue £5\nSand £20', false],

@@ -4,6 +4,9 @@ import { bestName } from '#extractors/assemble/details/payees/ranker.ts';
 import { type Example, labelledFiles } from '#training/payees/examples.ts';
 import { fitRanker } from '#training/payees/fit.ts';
 import { heldOutWeights, scoreOf } from '#training/payees/held-out.ts';
+import { labelledSums } from '#training/sums/examples.ts';
+import kindWeights from '../../extractors/assemble/details/amounts/proposed/weights.json' with { type: 'json' };
+import proposedWeights from '../../extractors/assemble/details/payees/proposed-weights.json' with { type: 'json' };
 import weights from '../../extractors/assemble/details/payees/weights.json' with { type: 'json' };
 
 const [far, near] = [
@@ -34,5 +37,6 @@ it('gives no weight to a feature of one organisation', () => {
 
 it('keeps no text in the labels, and no name in the weights', () => {
   expect(JSON.stringify(labelledFiles().map(({ sums }) => sums))).toMatch(/^[-\d.,[\]]{1000,}$/u);
-  expect(Object.keys(weights).join()).not.toMatch(/\p{Lu}/u);
+  expect(labelledSums().flatMap(({ items }) => items).length).toBeGreaterThan(900);
+  expect([weights, proposedWeights, kindWeights].flatMap(Object.keys).join()).not.toMatch(/\p{Lu}/u);
 });

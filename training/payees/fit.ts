@@ -1,4 +1,4 @@
-// Fits the weights of the payee ranker: a softmax over the choices of each sum.
+// Fits a softmax over the choices of each sum: its payees, or its kinds.
 import type { Weights } from '#extractors/assemble/details/payees/ranker.ts';
 import { type Example, minSimilarity, similarity } from './examples.ts';
 
@@ -17,32 +17,45 @@ function targetsOf({ choices, payees }: Example): boolean[] {
   return choices.map(({ name }, i) => (best < minSimilarity ? name === undefined : shares[i] === best));
 }
 
-/** `ridge` is the L2 penalty. */
-export function fitRanker(examples: readonly Example[], ridge: number): Weights {
+/** The features of each choice, and whether it is right. */
+export interface Problem {
+  readonly organisation: number;
+  readonly choices: readonly { readonly features: readonly string[] }[];
+  readonly targets: readonly boolean[];
+}
+
+export function fitRanker(examples: readonly Example[], ridge: number, prior: Weights = {}): Weights {
+  const problems = examples.map((example) => ({ ...example, targets: targetsOf(example) }));
+  return fitSoftmax(problems, ridge, prior);
+}
+
+/** `ridge` is the L2 penalty on the distance from the `prior` weights. */
+export function fitSoftmax(examples: readonly Problem[], ridge: number, prior: Weights = {}): Weights {
   const groups = [...Map.groupBy(examples, ({ organisation }) => organisation).values()];
   const used = groups.flatMap((own) => [
     ...new Set(own.flatMap(({ choices }) => choices.flatMap((each) => each.features))),
   ]);
   const names = Array.from(Map.groupBy(used, (name) => name))
-    .flatMap(([name, { length }]) => (length >= minOrganisations ? name : []))
+    .flatMap(([name, { length }]) => (length >= minOrganisations || name in prior ? name : []))
     .sort();
   const index = new Map(names.map((name, at) => [name, at]));
   const rows = groups.flatMap((own) =>
     own.map((example) => ({
       share: Math.min(1, Math.sqrt(fullyCounted / own.length)),
-      targets: targetsOf(example),
+      targets: example.targets,
       choices: example.choices.map(({ features }) => features.flatMap((name) => index.get(name) ?? [])),
     })),
   );
-  let weights = new Float64Array(names.length);
+  const first = Float64Array.from(names, (name) => prior[name] ?? 0);
+  let weights = first;
   let squares = new Float64Array(names.length);
   for (let round = 0; round < rounds; round++) {
-    const gradient = weights.map((weight) => ridge * weight);
+    const gradient = weights.map((weight, at) => ridge * (weight - (first[at] ?? 0)));
     for (const row of rows) addGradient(gradient, weights, row);
     squares = squares.map((square, at) => square + (gradient[at] ?? 0) ** 2);
     weights = weights.map((weight, at) => weight - (rate * (gradient[at] ?? 0)) / Math.sqrt(squares[at] || 1));
   }
-  return Object.fromEntries(names.map((name, at) => [name, Number((weights[at] ?? 0).toFixed(2))]));
+  return { ...prior, ...Object.fromEntries(names.map((name, at) => [name, Number((weights[at] ?? 0).toFixed(2))])) };
 }
 
 interface Row {

@@ -6,12 +6,12 @@ import { fitRanker } from './fit.ts';
 const folds = 10;
 
 /** Gives each example the weights of a fit without its organisation. */
-export function heldOutWeights(examples: readonly Example[], ridge: number): Map<Example, Weights> {
+export function heldOutWeights(examples: readonly Example[], ridge: number, prior?: Weights): Map<Example, Weights> {
   const foldOf = ({ organisation }: Example): number => organisation % folds;
   return new Map(
     Array.from(Map.groupBy(examples, foldOf)).flatMap(([fold, own]) => {
       const others = examples.filter((each) => foldOf(each) !== fold);
-      const weights = fitRanker(others, ridge);
+      const weights = fitRanker(others, ridge, prior);
       return own.map((example) => [example, weights] as const);
     }),
   );

@@ -46,4 +46,8 @@ export const sumWords = z.strictObject({
   /** Words that adopt the budget of a year, and words among or before them that make it the source of one expense. */
   budgeting: phrases,
   budgetSources: phrases,
+  /** The heads of columns in a table of grants, the words that mark an `earlier` grant, and those of `sharing` out a fund. */
+  grantTables: z
+    .strictObject({ asked: phrases, recommended: phrases, granted: phrases, earlier: phrases, sharing: phrases })
+    .optional(),
 });

@@ -12,8 +12,10 @@ import { payeeOf, readsAsName, withRankedPayees } from '../payees/payees.ts';
 import { periodOf } from '../payees/periods.ts';
 import { cite, type Place, passagesOf } from '../place.ts';
 import { printedAt } from '../typed.ts';
+import { approvesGrants } from './grant-tables.ts';
 import { withKind } from './kinds.ts';
 import { ownerOf, ownSpans, type Reading, takesReported } from './owners.ts';
+import { withProposedKinds } from './proposed/kinds.ts';
 import { grandTotals } from './same-money/totals.ts';
 import { withCommonOpinions } from './same-sentences.ts';
 import { isCounted, isPossible, isReceived, recordFields, type Sum, undecided } from './states.ts';
@@ -40,7 +42,9 @@ function firstStates(decisions: readonly Reading[], tables: Tables): [Reading, S
     const text = united([itemSpan(segment), ...neighbours.flatMap(ownSpans)]);
     const marked = neighbours.flatMap((each) => each.marked ?? []);
     const candidates = [...new Set(neighbours.flatMap(({ place }) => place.candidates ?? []))];
-    const sums = text.flatMap((span) => sumsIn(span, marked, { ...first.place, candidates }));
+    const scope = { ...first.place, candidates };
+    const printed = text.flatMap((span) => sumsIn(span, marked, scope));
+    const sums = withProposedKinds(printed, first.place);
     const totals =
       neighbours.length > 1
         ? grandTotals(
@@ -54,7 +58,7 @@ function firstStates(decisions: readonly Reading[], tables: Tables): [Reading, S
       const isInText = owners.length > 0;
       if (taken.has(sum.start) || (!isInText && totals.has(sum))) continue;
       const nearest = isInText || sharedLength([sum], barred) > 0 ? undefined : ownerOf(sum, sums, neighbours);
-      if (nearest && !takesReported(sum, nearest)) continue;
+      if (nearest && (!takesReported(sum, nearest) || (sum.grant && !approvesGrants(nearest)))) continue;
       for (const owner of nearest ? [nearest] : owners)
         found.get(owner)?.push(withKind(withPayee(sum, sums, owner), isInText, owner));
     }

@@ -8,6 +8,7 @@ import { wordsIn } from '../place.ts';
 import { detailWords, hasCue } from '../words.ts';
 import { isListed } from './lists.ts';
 import { ownSpans, ownTextUpTo, type Reading } from './owners.ts';
+import { proposedLimits } from './proposed/kinds.ts';
 import { isCounted, type Sum, undecided, unknown } from './states.ts';
 import type { PrintedSum } from './sums.ts';
 import { isAgainst, type Wording, wordingIn } from './wording.ts';
@@ -98,6 +99,7 @@ export function contextOf({ wording, list, start }: PrintedSum, reading: Reading
 
 function statedLimits(sum: PrintedSum, reading: Reading): Limits {
   const { wording, tagged, hasSign, clause } = sum;
+  if (sum.isProposed) return proposedLimits;
   if (isAgainst(wording)) return stated[wording];
   const { segmented, passages } = reading.place;
   const context = contextOf(sum, reading);

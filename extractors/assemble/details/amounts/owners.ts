@@ -65,9 +65,9 @@ export function isBareTable({ place, marked, isAdded }: Reading): boolean {
 
 /**
  * Whether a sum from elsewhere in the item can be the decision's. A refusal or postponement spends none, and an answer
- * to a recommendation has only those of its own points, and of a table of payments.
+ * to a recommendation has only those of its own points, and of a table of payments or grants.
  */
-export function takesReported({ head }: PrintedSum, { place, operative }: Reading): boolean {
+export function takesReported({ head, grant }: PrintedSum, { place, operative }: Reading): boolean {
   const { decision } = place;
   const isLabelled = sharedLength(bodiesOf('decision', place), place.passages) > 0;
   // In running text, a withdrawn motion has named its sum in an earlier sentence.
@@ -75,7 +75,7 @@ export function takesReported({ head }: PrintedSum, { place, operative }: Readin
   if (isDropped && !decision.typed?.includes('outcome')) return false;
   const recommended = bodiesOf('recommendation', place);
   const isAnswer = isLabelled && operative.some(({ evidence }) => sharedLength(evidence, recommended) > 0);
-  return decision.outcome !== 'rejected' && (!isAnswer || head === 'payments');
+  return decision.outcome !== 'rejected' && (!isAnswer || head === 'payments' || grant !== undefined);
 }
 
 const spanOf = ({ place }: Reading): Span => hull(place.passages);

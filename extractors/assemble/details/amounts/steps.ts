@@ -11,6 +11,7 @@ import {
   superiorDecides,
   wordsRuleOut,
 } from './doubts.ts';
+import { grantsAreApproved } from './grant-tables.ts';
 import { oneOfferCounts } from './offer-tables.ts';
 import type { Reading } from './owners.ts';
 import { rowsAreAlike, tableNeedsApproval } from './payment-tables.ts';
@@ -23,19 +24,25 @@ import { type Sum, withJudged } from './states.ts';
 /** Given a decision's sums in printed order, returns those that it has judged, in their new state. */
 type Step = (sums: readonly Sum[], reading: Reading) => readonly Sum[];
 
+/** For a step that goes by word lists or by the look of a list. The model of proposed sums, or a table's head, knows better. */
+function unlessRead(step: Step): Step {
+  return (sums, reading) => step(sums, reading).filter(({ isProposed, grant }) => !isProposed && !grant);
+}
+
 /** In the order in which they are applied. `--explain` names the last one that changed a sum, or the row of `compare`. */
 export const sumSteps: Readonly<Record<string, Step>> = {
   // Which sums does the decision approve?
-  sameSentenceSameKind,
-  oneOfferCounts,
-  rowsAreAlike,
+  sameSentenceSameKind: unlessRead(sameSentenceSameKind),
+  oneOfferCounts: unlessRead(oneOfferCounts),
+  rowsAreAlike: unlessRead(rowsAreAlike),
   reportGivesPrice,
+  grantsAreApproved,
   // Which of them may not be spent?
-  tableNeedsApproval,
+  tableNeedsApproval: unlessRead(tableNeedsApproval),
   wordsRuleOut,
-  limitIsNoSpending,
-  budgetIsNoSpending,
-  newRateIsNoPayment,
+  limitIsNoSpending: unlessRead(limitIsNoSpending),
+  budgetIsNoSpending: unlessRead(budgetIsNoSpending),
+  newRateIsNoPayment: unlessRead(newRateIsNoPayment),
   correctionIsNoPayment,
   bidInSaleIsIncome,
   superiorDecides,

@@ -8,6 +8,7 @@ import { schoolDistrict } from '#extractors/text/international.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import { type Amount, type AmountKind, amountKind } from '#schemas/decision.ts';
 import type { ItemScope } from '../place.ts';
+import { type GrantRow, grantRowsIn } from './grant-rows.ts';
 import { type Listed, linesOf, rowsAmong } from './lists.ts';
 import { type Worded, withWording } from './wording.ts';
 
@@ -26,6 +27,10 @@ export interface Payee extends Span {
 export interface PrintedSum extends Money, Worded, Listed {
   /** Undefined if the tagger has not marked it. */
   readonly tagged: TaggedKind | undefined;
+  /** The model of recommended and decided sums has given `tagged`, and has weighed its wording. */
+  readonly isProposed?: boolean;
+  /** Its row, if it is what a table of grants decides. */
+  readonly grant?: GrantRow | undefined;
   readonly hasSign: boolean;
   /** Its paragraph or table row. */
   readonly line: Span;
@@ -46,7 +51,10 @@ export function sumsIn(span: Span, marked: readonly Span[], place: ItemScope): P
     place.candidates?.filter(({ role, probability }) => role === 'amount' && probability >= minMarked) ?? [];
   const pointed = [...marked, ...tagged.filter(({ probability }) => probability >= minBare)];
   const money = shifted(moneyIn(withJoined(span, marked, layout.text), lexicon), span.start);
+  const grants = new Map(marked.length > 0 ? [] : grantRowsIn(span, place).map((row) => [row.line.start, row]));
   const lines = linesOf(span, money, place).map((line) => {
+    const grant = grants.get(line.start);
+    if (grant) return { line, signed: spansIn(money, line), all: grant.sum ? [grant.sum] : [] };
     const signed = spansIn(money, line).filter(
       (sum) => sum.end <= line.end && (!isDistrict(sum, line, place) || marked.some((each) => overlap(each, sum) > 0)),
     );
@@ -59,8 +67,9 @@ export function sumsIn(span: Span, marked: readonly Span[], place: ItemScope): P
     withWording(all, place.segmented).map((sum) => {
       const candidate = tagged.find((each) => overlap(each, sum) > 0);
       const hasSign = signed.some(({ start }) => start === sum.start);
-      const { list, head } = rows.get(line) ?? {};
-      return { ...sum, tagged: candidate && kindOf(candidate, hasSign), hasSign, line, list, head };
+      const grant = grants.get(line.start);
+      const { list, head } = grant ? { list: grant.list, head: undefined } : (rows.get(line) ?? {});
+      return { ...sum, tagged: candidate && kindOf(candidate, hasSign), hasSign, line, list, head, grant };
     }),
   );
 }

@@ -15,6 +15,7 @@ import { cuesIn, detailWords, hasCue } from '../words.ts';
 import { choicesFor } from './choices.ts';
 import { type Mention, mayBePayee, mentionsIn, namesGrants, wordsOfName } from './mentions.ts';
 import { nameAt } from './names.ts';
+import { proposedPayee } from './proposed.ts';
 import { bestName } from './ranker.ts';
 import { isTableRow, payeeInRow } from './rows.ts';
 import { payeeWords } from './words.ts';
@@ -28,6 +29,11 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
   const { place } = reading;
   const given = givenPayee(sum, reading);
   if (given !== undefined) return given && isName(given, place) ? { ...given, source: 'model' } : undefined;
+  if (sum.grant?.payee) return { ...sum.grant.payee, source: 'row' };
+  if (sum.isProposed) {
+    const name = proposedPayee(sum, sums, place);
+    return name && { ...name, source: 'decision' };
+  }
   const isOwn = sharedLength([sum], ownSpans(reading)) > 0;
   const neighbours = sums.filter(({ sentence }) => sentence.start === sum.sentence.start);
   const named = namedBy(reading);
@@ -43,7 +49,8 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
     return lead && lead.end <= (sum.list ?? sum.start) ? { ...lead, source: 'decision' } : undefined;
   }
   if (!isOwn) return inReport(sum, stated, near, reading);
-  if (near.length > 0) return stated && { ...stated, source: 'decision' };
+  if (near.length > 0)
+    return stated && !isOneOfSeveral(stated, neighbours, near, place) ? { ...stated, source: 'decision' } : undefined;
   // In "We grant £40 to the Choir. We spend £900 on the roof.", the name belongs to the other sum.
   const isTaken = ({ start }: Span): boolean =>
     sums.some(({ sentence, value }) => value !== sum.value && sentence.start <= start && start < sentence.end);
@@ -51,6 +58,17 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
   if (only) return isTaken(only) ? undefined : { ...only, source: 'decision' };
   const titled = named.length === 0 ? inTitle(reading) : undefined;
   return titled && { ...titled, source: 'title' };
+}
+
+/** "to award the contracts to Holm Ltd and Tarn Ltd for £900": the one sum of the sentence is for both. */
+function isOneOfSeveral(name: Mention, sums: readonly Span[], names: readonly Mention[], place: Place): boolean {
+  const { folded, lexicon } = place.segmented;
+  const isJoined = (other: Mention): boolean => {
+    const link = folded.slice(Math.min(name.end, other.end), Math.max(name.start, other.start));
+    return wordsOfName(link).every((word) => lexicon.language.general.and.includes(word));
+  };
+  const firms = names.filter((other) => other.hasForm && !isSame(other, name, place));
+  return sums.length === 1 && name.hasForm && firms.some(isJoined);
 }
 
 /** Null if a model says that the sum has no payee. */
@@ -62,7 +80,7 @@ function givenPayee(sum: Span, { marked }: Reading): Span | null | undefined {
 export function withRankedPayees(sums: readonly Sum[], reading: Reading): readonly Sum[] {
   const { place } = reading;
   return sums.map((sum, i) => {
-    if (sum.payee || !isPossible(sum) || givenPayee(sum, reading) !== undefined) return sum;
+    if (sum.payee || sum.isProposed || !isPossible(sum) || givenPayee(sum, reading) !== undefined) return sum;
     const name = bestName(choicesFor(sum, sums, ownSpans(reading), place));
     // A label such as "RESOLVED" is printed like the initials of a firm.
     if (!name || labelRole(`${sliceOf(place.segmented.folded, name)}:`, place.segmented.lexicon) === 'decision')

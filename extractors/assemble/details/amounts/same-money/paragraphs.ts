@@ -52,12 +52,13 @@ export function equalSums(sums: readonly Sum[], { place: { segmented } }: Readin
     const isSeparate = (sum: Sum): boolean =>
       claims.has(kept) && stated.every((other) => other === sum || differ(sum, other));
     const mentions = equal.filter((sum) => isMention(sum, kept) && !isSeparate(sum));
+    const payee = kept.payee ?? mentions.find((sum) => sum.isProposed && isPossible(sum) && sum.payee)?.payee;
     const mayBeSecond = (sum: Sum): boolean =>
       (sum.sentence.start === kept.sentence.start || isParallel(sum, kept, segmented.folded)) &&
       sum.isOwn &&
       isCounted(sum);
     return [
-      standingFor(kept, kept.isOwn ? [] : mentions.filter(({ isOwn }) => isOwn)),
+      standingFor({ ...kept, payee }, kept.isOwn ? [] : mentions.filter(({ isOwn }) => isOwn)),
       ...mentions.map((sum) => (mayBeSecond(sum) ? tiedTo(sum, kept, 'alternative') : asRepeat(sum, kept))),
     ];
   });

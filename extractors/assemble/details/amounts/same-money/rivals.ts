@@ -38,7 +38,9 @@ export function grantAndCost(sums: readonly Sum[], { place }: Reading): Sum[] {
   const isShareOf = (grant: Sum, cost: Sum): boolean => {
     const later = grant.start > cost.start ? grant : cost;
     const isAdded = lexicon.language.general.and.includes(wordsOfName(sliceOf(folded, later.clause))[0] ?? '');
-    const isShare = hasCue(shares, folded, grant.clause);
+    // "a cost of £900 with a contribution of £350": the words that lead to the grant end the clause of the cost.
+    const lead = grant.clause.start === cost.clause.end ? cost.end : grant.clause.start;
+    const isShare = hasCue(shares, folded, { start: lead, end: grant.clause.end });
     if (isAdded && later.clause.start > later.sentence.start) return isShare && later === grant;
     const isRemark =
       grant.payee !== undefined && grant.clause.end === cost.clause.start && labelOf(cost, place.segmented) !== 'total';

@@ -175,8 +175,10 @@ function settled(sum: Sum, parts: readonly Sum[], { verdict, reason }: Compariso
 /** "Resolved to pay the bills of £900" beside rows that add up to something else. The sum may be their total. */
 export function statedSumAndRows(all: readonly Sum[], { place }: Reading): Sum[] {
   const sums = entriesOf(all);
-  const rows = sums.filter((sum) => isListed(sum) && isPossible(sum));
-  const stated = sums.filter((sum) => !isListed(sum) && sum.isOwn && isCounted(sum));
+  const rows = sums.filter((sum) => isListed(sum) && isPossible(sum) && !sum.isProposed);
+  // A sum with a payee is no total of grants.
+  const mayBeTotal = ({ payee }: Sum): boolean => !payee || !rows.some(({ grant }) => grant);
+  const stated = sums.filter((sum) => !isListed(sum) && sum.isOwn && isCounted(sum) && mayBeTotal(sum));
   const [first] = stated;
   if (!first) return [];
   const total = stated.find((sum) => labelOf(sum, place.segmented) === 'total');

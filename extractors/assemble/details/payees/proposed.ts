@@ -1,0 +1,47 @@
+// Ranks the names in the sentence of a recommended or decided sum. `npm run train:sums` fits the weights.
+import { overlaps, type Span } from '#extractors/text/span.ts';
+import { tokensOf } from '../amounts/proposed/features.ts';
+import type { PrintedSum } from '../amounts/sums.ts';
+import type { ItemScope } from '../place.ts';
+import { type Choice, choicesFor } from './choices.ts';
+import weights from './proposed-weights.json' with { type: 'json' };
+import { bestName } from './ranker.ts';
+
+/** The probability from which a name is given. */
+export const minProposed = 0.5;
+/** Characters on either side of a name that hold the words beside it. */
+const reach = 40;
+/** Letters of a neighbouring word, and at the end of the name, which tell a club from a fund and give away no name. */
+const [stemLength, endingLength] = [5, 4];
+
+/** The whole names among the ranker's choices within the sentence, with the words beside each as further features. */
+export function proposedChoices(sum: PrintedSum, sums: readonly PrintedSum[], scope: ItemScope): Choice[] {
+  const { text } = scope.segmented.layout;
+  const stemsIn = (start: number, end: number): string[] =>
+    tokensOf(text.slice(Math.max(0, start), end)).map((token) => token.slice(0, stemLength));
+  const all = choicesFor(
+    { ...sum, tagged: undefined },
+    sums.filter((each) => each !== sum),
+    [],
+    scope,
+  );
+  return all.flatMap((choice) => {
+    const { name, words, features } = choice;
+    if (!name) return choice;
+    if (!overlaps(name, sum.sentence) || features.includes('part')) return [];
+    const [last, second] = stemsIn(name.start - reach, name.start).reverse();
+    const [next] = stemsIn(name.end, name.end + reach);
+    const side = name.start < sum.start ? 'first' : 'last';
+    const lead = stemsIn(Math.max(sum.sentence.start, sum.start - 2 * reach), sum.start);
+    const beside = [
+      ...[`word before ${last}`, `${side}, word before ${last}`, `words before ${second} ${last}`],
+      ...[`word after ${next}`, `${side}, word after ${next}`, `ending ${words.slice(-endingLength)}`],
+      ...new Set(lead.flatMap((stem) => (stem.length === stemLength ? `lead ${stem}` : []))),
+    ];
+    return { ...choice, features: [...features, ...beside] };
+  });
+}
+
+export function proposedPayee(sum: PrintedSum, sums: readonly PrintedSum[], scope: ItemScope): Span | undefined {
+  return bestName(proposedChoices(sum, sums, scope), weights, minProposed);
+}
