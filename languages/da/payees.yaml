@@ -27,7 +27,7 @@ forms: []
 notPayees: ['*vej', '*gade', '*parken', '*projekt', '*projektet', '*pulje', '*puljen', '*budget', '*konto', '*kassen',
   '*udvalget', '*forvaltningen', '*planen', bilag, punkt, i alt, total, løn, moms, formanden, kassereren, borgmesteren]
 subjects: []
-ownNames: [kommunen, byrådet, kommunalbestyrelsen, bestyrelsen, foreningen, udvalget, regionen, regionsrådet,
+ownNames: [kommune, kommunen, byrådet, kommunalbestyrelsen, bestyrelsen, foreningen, udvalget, regionen, regionsrådet,
   menighedsrådet]
 grants: ['*tilskud*', '*støtte', donation*, bidrag]
 columns: [modtager, leverandør, ansøger, forening, navn]

@@ -66,7 +66,7 @@ testFacts([
     [['at ansøgningen behandles.', 'Fritidsrådet imødekommer ansøgningen med 8.000 kr.'], '8000'],
     [['at der bevilges 50.000 kr. til en festival.', 'Godkendt, idet der bevilges 30.000 kr.'], '30000'],
     [
-      ['at aftalerne på 0,6 mio. kr. godkendes.', 'Godkendt. Resten af puljen tildeles Klitby Frivilligcenter.'],
+      ['at der gives tilskud på i alt 0,6 mio. kr.', 'Godkendt. Resten af puljen tildeles Klitby Frivilligcenter.'],
       '600000',
     ],
   ]),

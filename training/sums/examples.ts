@@ -90,7 +90,7 @@ export async function examplesOf(labelled: Entry, organisation: number, reposito
   const found = segmented.items.flatMap((segment) => {
     const scope = { segmented, context, segment, candidates: undefined };
     const sums = sumsIn(itemSpan(segment), [], scope);
-    const features = proposedFeatures(sums, scope);
+    const features = proposedFeatures(sums, [], scope);
     return sums.map((sum) => ({
       ...sum,
       features: features.get(sum),

@@ -15,6 +15,7 @@ import { printedAt } from '../typed.ts';
 import { approvesGrants } from './grant-tables.ts';
 import { withKind } from './kinds.ts';
 import { ownerOf, ownSpans, type Reading, takesReported } from './owners.ts';
+import type { Section } from './proposed/features.ts';
 import { withProposedKinds } from './proposed/kinds.ts';
 import { grandTotals } from './same-money/totals.ts';
 import { withCommonOpinions } from './same-sentences.ts';
@@ -44,7 +45,7 @@ function firstStates(decisions: readonly Reading[], tables: Tables): [Reading, S
     const candidates = [...new Set(neighbours.flatMap(({ place }) => place.candidates ?? []))];
     const scope = { ...first.place, candidates };
     const printed = text.flatMap((span) => sumsIn(span, marked, scope));
-    const sums = withProposedKinds(printed, first.place);
+    const sums = withProposedKinds(printed, neighbours.flatMap(sectionsOf), first.place);
     const totals =
       neighbours.length > 1
         ? grandTotals(
@@ -68,6 +69,12 @@ function firstStates(decisions: readonly Reading[], tables: Tables): [Reading, S
     const rows = table.map((row) => withKind(withPayee(row, table, reading), false, reading));
     return [reading, [...sums, ...rows].sort(byStart)];
   });
+}
+
+/** The wording of a decision may stand under no label, or under that of an earlier body's advice. */
+function sectionsOf(reading: Reading): Section[] {
+  const { passages } = reading.place;
+  return ownSpans(reading).map((body) => ({ role: passages.includes(body) ? 'decision' : 'recommendation', body }));
 }
 
 function withPayee(sum: PrintedSum, all: readonly PrintedSum[], reading: Reading): PrintedSum {

@@ -29,6 +29,9 @@ function doubting(
 
 /** "£12 per hour", "to discontinue the grant of £600", "to transfer £900" */
 export const wordsRuleOut = doubting((sum, reading, all) => {
+  // A later sum of a sentence has the wording of the first, which the model sees past: "£1 per head, or £900".
+  if (sum.isProposed && all.some(({ sentence, start }) => sentence.start === sum.sentence.start && start < sum.start))
+    return false;
   if (sum.wording === 'doubtful' || sum.wording === 'transfer' || mayBeCredit(sum, all, reading)) return true;
   const own = ownTextUpTo(sum.clause.start, reading).find(({ end }) => end === sum.line.start);
   if (!own || sum.head !== undefined) return false;
@@ -133,9 +136,11 @@ export const superiorDecides = doubting(({ sentence, end }, reading) => {
   if (!isAdvice && !hasPhrase(committees, body)) return false;
   // A later clause may only say where the money comes from.
   const [rest = ''] = segmented.folded.slice(end, sentence.end).split(', ', 1);
-  return ownTextUpTo(end + rest.length, reading)
+  const areOthers = ownTextUpTo(end + rest.length, reading)
     .flatMap((span) => cuesIn(superiors, segmented.folded, span))
-    .some((cue) => !body.includes(sliceOf(segmented.folded, cue).slice(0, -maxEnding)));
+    .map((cue) => !body.includes(sliceOf(segmented.folded, cue).slice(0, -maxEnding)));
+  // A council that is named itself has the last word, whichever committee has advised it.
+  return areOthers.includes(true) && (hasPhrase(committees, body) || !areOthers.includes(false));
 });
 
 /** "Ek moved an amendment to raise it to £900.": the amendment may have been lost, or have replaced the sum of the motion. */

@@ -49,8 +49,7 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
     return lead && lead.end <= (sum.list ?? sum.start) ? { ...lead, source: 'decision' } : undefined;
   }
   if (!isOwn) return inReport(sum, stated, near, reading);
-  if (near.length > 0)
-    return stated && !isOneOfSeveral(stated, neighbours, near, place) ? { ...stated, source: 'decision' } : undefined;
+  if (near.length > 0) return stated && !isOneOfSeveral(stated, sum, sums, place) ? { ...stated, source: 'decision' } : undefined;
   // In "We grant £40 to the Choir. We spend £900 on the roof.", the name belongs to the other sum.
   const isTaken = ({ start }: Span): boolean =>
     sums.some(({ sentence, value }) => value !== sum.value && sentence.start <= start && start < sentence.end);
@@ -61,14 +60,14 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
 }
 
 /** "to award the contracts to Holm Ltd and Tarn Ltd for £900": the one sum of the sentence is for both. */
-function isOneOfSeveral(name: Mention, sums: readonly Span[], names: readonly Mention[], place: Place): boolean {
+function isOneOfSeveral(name: Span, { sentence }: PrintedSum, sums: readonly Span[], place: Place): boolean {
   const { folded, lexicon } = place.segmented;
-  const isJoined = (other: Mention): boolean => {
+  const isJoined = (other: Span): boolean => {
     const link = folded.slice(Math.min(name.end, other.end), Math.max(name.start, other.start));
     return wordsOfName(link).every((word) => lexicon.language.general.and.includes(word));
   };
-  const firms = names.filter((other) => other.hasForm && !isSame(other, name, place));
-  return sums.length === 1 && name.hasForm && firms.some(isJoined);
+  const firms = spansIn(sums, sentence).length > 1 ? [] : mentionsIn(sentence, place).filter(({ hasForm }) => hasForm);
+  return firms.some((firm) => overlaps(firm, name)) && firms.some((firm) => !isSame(firm, name, place) && isJoined(firm));
 }
 
 /** Null if a model says that the sum has no payee. */
@@ -91,7 +90,7 @@ export function withRankedPayees(sums: readonly Sum[], reading: Reading): readon
     const others = sharedLength([name], ownSpans(reading)) > 0 ? [] : place.item.decisions.flatMap(wordingOf);
     const isTaken = sharedLength([name], [...neighbours, ...others]) > 0;
     const isRuledOut =
-      isMover(name, place) || opensMotion(name, place) || (!isTableRow(sum, place) && isAttendeeOrTitle(name, place));
+      isOneOfSeveral(name, sum, sums, place) || isMover(name, place) || opensMotion(name, place) || (!isTableRow(sum, place) && isAttendeeOrTitle(name, place));
     return !isTaken && !isRuledOut ? { ...sum, payee: { ...name, source: 'ranker' } } : sum;
   });
 }

@@ -6,6 +6,7 @@ import type { ItemScope } from '../place.ts';
 import { type Choice, choicesFor } from './choices.ts';
 import weights from './proposed-weights.json' with { type: 'json' };
 import { bestName } from './ranker.ts';
+import { payeeWords } from './words.ts';
 
 /** The probability from which a name is given. */
 export const minProposed = 0.5;
@@ -17,6 +18,7 @@ const [stemLength, endingLength] = [5, 4];
 /** The whole names among the ranker's choices within the sentence, with the words beside each as further features. */
 export function proposedChoices(sum: PrintedSum, sums: readonly PrintedSum[], scope: ItemScope): Choice[] {
   const { text } = scope.segmented.layout;
+  const { ownNames } = payeeWords(scope.segmented.lexicon);
   const stemsIn = (start: number, end: number): string[] =>
     tokensOf(text.slice(Math.max(0, start), end)).map((token) => token.slice(0, stemLength));
   const all = choicesFor(
@@ -28,7 +30,8 @@ export function proposedChoices(sum: PrintedSum, sums: readonly PrintedSum[], sc
   return all.flatMap((choice) => {
     const { name, words, features } = choice;
     if (!name) return choice;
-    if (!overlaps(name, sum.sentence) || features.includes('part')) return [];
+    const isOwn = ownNames.has(words.slice(words.indexOf(' ') + 1));
+    if (!overlaps(name, sum.sentence) || features.includes('part') || isOwn) return [];
     const [last, second] = stemsIn(name.start - reach, name.start).reverse();
     const [next] = stemsIn(name.end, name.end + reach);
     const side = name.start < sum.start ? 'first' : 'last';

@@ -49,10 +49,11 @@ export interface Section {
   readonly body: Span;
 }
 
-/** `sums` are those of the section, in printed order. */
+/** `sums` are those of the section, in printed order, and `recommended` those of the item's recommendation. */
 export function kindFeatures(
   sum: PrintedSum,
   sums: readonly PrintedSum[],
+  recommended: readonly PrintedSum[],
   { role, body }: Section,
   { segment, segmented: { layout } }: ItemScope,
 ): string[] {
@@ -75,6 +76,11 @@ export function kindFeatures(
     (whole, i) =>
       partsOf(whole.value, sums.slice(at - earlier.length + i + 1, at + maxEarlier).reverse()) >= earlier.length - i,
   );
+  // A row or a point depends on the line that leads to its list.
+  const colon = layout.text.slice(body.start, sum.line.start).lastIndexOf(':\n') + body.start;
+  const intro = colon < body.start ? [] : tokensOf(layout.text.slice(Math.max(body.start, colon - reach.characters), colon));
+  const rest = tokensOf(layout.text.slice(sum.end, Math.min(sum.sentence.end, sum.end + reach.characters)));
+  const others = role === 'decision' ? recommended.map(({ value }) => value / sum.value) : [];
   const features = [
     'any',
     role,
@@ -84,6 +90,9 @@ export function kindFeatures(
     ...bagOf('lead', governing),
     ...bagOf('earlier', upTo(body.start).slice(0, reach.earlier)),
     ...bagOf('after', after),
+    ...bagOf('intro', intro.slice(-reach.lead)),
+    ...bagOf('rest', rest.slice(0, reach.earlier)),
+    ...bagOf('around', [...governing, ...after]),
     ...bagOf('title', tokensOf(sliceOf(layout.text, segment.title))),
     ...steps('digits', Math.log10(Math.abs(sum.value)) + 1, [3, 4, 5, 7, 8, 9]),
     ...steps(`${role} offset`, sum.start - body.start, [200, 500, 1000]),
@@ -91,6 +100,9 @@ export function kindFeatures(
       first: at === 0,
       only: sums.length === 1,
       continues,
+      row: sum.list !== undefined,
+      'as recommended': others.includes(1),
+      'near a recommended sum': others.some((ratio) => ratio !== 1 && ratio > 0.5 && ratio < 2),
       negative: sum.value <= 0,
       repeated: earlier.some(({ value }) => value === sum.value),
       smaller: continues && previous.value > sum.value,

@@ -1,12 +1,12 @@
 // A linear model gives the kinds of the sums under a label of recommendation or decision. `npm run train:sums` fits it.
-import { spansIn } from '#extractors/annotations/spans.ts';
-import type { ItemScope } from '#extractors/assemble/details/place.ts';
+import { overlaps } from '#extractors/text/span.ts';
+import { type ItemScope, wordsIn } from '#extractors/assemble/details/place.ts';
 import { detailWords } from '#extractors/assemble/details/words.ts';
 import { isOldText } from '#extractors/languages/old-spelling.ts';
 import { fold } from '#extractors/text/folding.ts';
 import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import type { PrintedSum } from '../sums.ts';
-import { kindFeatures } from './features.ts';
+import { kindFeatures, type Section } from './features.ts';
 import committed from './weights.json' with { type: 'json' };
 
 /** A `part` is a share or the source of another sum. An `adjustment` raises a budget to what is spent anyway. */
@@ -23,24 +23,35 @@ export const proposedLimits = { doubtful: 0.2, sure: 0.5 } as const;
 /** An adjustment may be called spending or not, so a sure one is unknown. */
 const adjustmentShare = 0.35;
 
+/** Words of a line that is a point of a recommendation, although it may look like a row. */
+const maxRowWords = 12;
+
 /** The labels are from councils and committees of today. A club's board prints no recommendations, and buys in other words. */
 function isLikeLabelled({ segmented: { layout, lexicon, items }, context }: ItemScope): boolean {
-  if (lexicon.language.code !== language || isOldText(layout.text, lexicon)) return false;
+  if (lexicon.language.code !== language) return false;
+  const body = fold(context.bodies.join(', '));
+  const { committees, superiors } = detailWords(lexicon);
+  const isCouncil = hasPhrase(committees, body) || hasPhrase(superiors, body);
   const recommends = items.some(({ sections }) => sections.some(({ role }) => role === 'recommendation'));
-  return recommends || hasPhrase(detailWords(lexicon).committees, fold(context.bodies.join(', ')));
+  return recommends || (isCouncil && !isOldText(layout.text, lexicon));
 }
 
-/** The features of each sum that the model reads. `sums` are those of the item. */
-export function proposedFeatures(sums: readonly PrintedSum[], scope: ItemScope): Map<PrintedSum, string[]> {
+/** The features of each sum that the model reads. `sums` are those of the item, and `wording` is that of its decisions. */
+export function proposedFeatures(
+  sums: readonly PrintedSum[],
+  wording: readonly Section[],
+  scope: ItemScope,
+): Map<PrintedSum, string[]> {
   if (sums.length === 0 || !isLikeLabelled(scope)) return new Map();
-  const sections = scope.segment.sections.filter(({ role }) => role === 'recommendation' || role === 'decision');
+  const labelled = scope.segment.sections.filter(({ role }) => role === 'recommendation' || role === 'decision');
+  const readable = sums.filter(({ hasSign, grant, head }) => hasSign && !grant && head !== 'payments');
+  const sections = [...labelled, ...wording];
+  const bySection = Map.groupBy(readable, (sum) => sections.find(({ body }) => overlaps(body, sum)));
+  const recommended = [...bySection].flatMap(([section, own]) => (section?.role === 'recommendation' ? own : []));
   return new Map(
-    sections.flatMap((section) => {
-      const own = spansIn(sums, section.body).filter(
-        ({ hasSign, grant, head }) => hasSign && !grant && head !== 'payments',
-      );
-      return own.map((sum) => [sum, kindFeatures(sum, own, section, scope)] as const);
-    }),
+    [...bySection].flatMap(([section, own]) =>
+      section ? own.map((sum) => [sum, kindFeatures(sum, own, recommended, section, scope)] as const) : [],
+    ),
   );
 }
 
@@ -58,10 +69,11 @@ export function opinionOn(features: readonly string[], weights: KindWeights): No
 }
 
 /** The model's opinion replaces the tagger's. Where the tagger is turned off, no sum has a kind. */
-export function withProposedKinds(sums: readonly PrintedSum[], scope: ItemScope): PrintedSum[] {
-  const described = proposedFeatures(scope.candidates ? sums : [], scope);
+export function withProposedKinds(sums: readonly PrintedSum[], wording: readonly Section[], scope: ItemScope): PrintedSum[] {
+  const described = proposedFeatures(scope.candidates ? sums : [], wording, scope);
   return sums.map((sum) => {
     const features = described.get(sum);
-    return features ? { ...sum, tagged: opinionOn(features, committed), isProposed: true } : sum;
+    const list = wordsIn(scope, sum.line) > maxRowWords ? undefined : sum.list;
+    return features ? { ...sum, list, tagged: opinionOn(features, committed), isProposed: true } : sum;
   });
 }

@@ -15,6 +15,7 @@ import { compareWithParts } from './totals.ts';
 
 /** Sums into which one paragraph divides a whole. */
 const maxParts = 20;
+const yearAfter = /^ \p{L}{1,3} (20\d\d)\b/u;
 
 /** "£900 is granted, with £600 this year and £300 next year": the sums that follow in the paragraph add up to it. */
 export function wholeAndBreakdown(sums: readonly Sum[], { place: { segmented } }: Reading): Sum[] {
@@ -46,6 +47,9 @@ export function equalSums(sums: readonly Sum[], { place: { segmented } }: Readin
       const [a, b] = [claims.get(sum), claims.get(other)];
       // Another sentence may explain the first in any words, so it must be built like it or name its payee.
       const isAlike = sum.sentence.start === other.sentence.start || isParallel(sum, other, segmented.folded);
+      // "£900 in 2031 and £900 in 2032"
+      const years = new Set([sum, other].map(({ end }) => yearAfter.exec(segmented.folded.slice(end, end + 12))?.[1]));
+      if (sum.sentence.start === other.sentence.start && years.size > 1 && !years.has(undefined)) return true;
       if (!a || !b || !(isAlike || (sum.payee && other.payee))) return false;
       return compare(a, b, { within: 'decision' }).verdict === 'different';
     };

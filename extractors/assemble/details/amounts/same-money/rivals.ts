@@ -91,9 +91,13 @@ export function decisionAndProposal(sums: readonly Sum[], { place }: Reading): S
   const stated = sums.find((sum) => (isStated(sum) || sum.head === 'payments') && isCounted(sum));
   const printed = new Set(moneyIn(decision.text, lexicon).map(({ value }) => value));
   // "The committee granted £100.", below a recommendation to grant £150.
+  const mayAmend = ({ isProposed, value }: Sum): boolean =>
+    isProposed === true &&
+    decision.outcome === 'adopted-amended' &&
+    outside.some((sum) => sum.value < 2 * value && value < 2 * sum.value);
   const decided = inText.filter(
     (sum) =>
-      isPossible(sum) &&
+      (isPossible(sum) || mayAmend(sum)) &&
       rankNamedIn(sliceOf(folded, sum.sentence), lexicon) !== 'amendment' &&
       !isAgainst(sum.wording) &&
       !hasCue(detailWords(lexicon).further, folded, sum.sentence),

@@ -73,7 +73,9 @@ function withTotals(sums: readonly Sum[], side: 'above' | 'below', segmented: Se
       (label === 'payee' ? exact <= 2 || exact < rows : label === 'none' && !isLast && exact <= 2 && exact < rows) &&
       groups.at(-exact)?.members[0]?.line !== sum.line;
     const [neighbour] = groups.at(-1)?.members ?? [];
-    const isSeparate = !isListed(sum) && neighbour !== undefined && isSeparateFrom(neighbour, sum, segmented);
+    // A grant to someone else is no total of the grants beside it.
+    const isOwnGrant = sum.isProposed && sum.payee && label !== 'total' && neighbour?.payee;
+    const isSeparate = isOwnGrant || (!isListed(sum) && neighbour && isSeparateFrom(neighbour, sum, segmented));
     // A row that says nothing but "Total" is one, even if a misread row exceeds it.
     const isBare = isLast && /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
     const isClosing = side === 'above' && rows > 0 && (label === 'total' || (label === 'none' && isLast));
