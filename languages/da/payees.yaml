@@ -24,7 +24,7 @@ fillers: [firmaet, foreningen, virksomheden]
 articles: []
 connectors: [og, for]
 forms: []
-notPayees: ['*vej', '*gade', '*parken', '*projekt', '*projektet', '*pulje', '*puljen', '*budget', '*konto', '*kassen',
+notPayees: ['*vej', '*gade', '*allé', '*stræde', '*ordningen', '*parken', '*projekt', '*projektet', '*pulje', '*puljen', '*budget', '*konto', '*kassen',
   '*udvalget', '*forvaltningen', '*planen', bilag, punkt, i alt, total, løn, moms, formanden, kassereren, borgmesteren]
 subjects: []
 ownNames: [kommune, kommunen, byrådet, kommunalbestyrelsen, bestyrelsen, foreningen, udvalget, regionen, regionsrådet,

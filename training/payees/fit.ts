@@ -7,8 +7,6 @@ const minOrganisations = 3;
 /** The sums of one organisation are correlated, so those beyond this many count less. */
 const fullyCounted = 4;
 const rounds = 120;
-/** The first step of AdaGrad. */
-const rate = 0.5;
 
 /** Which choices are right. If the payee is none of them, it is right to give no payee. */
 function targetsOf({ choices, payees }: Example): boolean[] {
@@ -29,8 +27,8 @@ export function fitRanker(examples: readonly Example[], ridge: number, prior: We
   return fitSoftmax(problems, ridge, prior);
 }
 
-/** `ridge` is the L2 penalty on the distance from the `prior` weights. */
-export function fitSoftmax(examples: readonly Problem[], ridge: number, prior: Weights = {}): Weights {
+/** `ridge` is the L2 penalty on the distance from the `prior` weights, and `rate` the first step of AdaGrad. */
+export function fitSoftmax(examples: readonly Problem[], ridge: number, prior: Weights = {}, rate = 0.5): Weights {
   const groups = [...Map.groupBy(examples, ({ organisation }) => organisation).values()];
   const used = groups.flatMap((own) => [
     ...new Set(own.flatMap(({ choices }) => choices.flatMap((each) => each.features))),

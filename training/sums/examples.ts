@@ -11,7 +11,8 @@ import {
 } from '#extractors/assemble/details/amounts/proposed/kinds.ts';
 import { sumsIn } from '#extractors/assemble/details/amounts/sums.ts';
 import { proposedChoices } from '#extractors/assemble/details/payees/proposed.ts';
-import { extractDraft } from '#pipeline/jobs/workers/extract-pages.ts';
+import type { FactContext } from '#extractors/parse/context.ts';
+import { segmentPages } from '#pipeline/jobs/workers/extract-pages.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { parseSource } from '../data/markup.ts';
 import { labelsFolder } from '../data/placed-labels.ts';
@@ -46,6 +47,9 @@ const maxUnlabelled = 6;
 /** The text was scraped from PDFs. A long line goes on in the next, unless a point begins there. */
 const wrap = /(?<=[^\n]{70})\n(?!\n|[•–-] |[Aa][dt]\b|\(?\w{1,2}[.)] )/gu;
 
+const body = 'Økonomiudvalget';
+const context: FactContext = { personId: () => null, attendanceStatements: [], meetingDate: null, bodies: [body] };
+
 const style: PageStyle = {
   ...{ family: 'Helvetica', size: 10, leading: 12, margin: 57, indent: 18 },
   ...{ paragraphGap: 8, headingGap: 8, headingScale: 1.3, headingColour: '#000000' },
@@ -71,7 +75,7 @@ const plain = (text: string): string => text.replaceAll(/[<>|*_~#^]|\/\//gu, ' '
 
 export async function examplesOf(labelled: Entry, organisation: number, repository: string): Promise<SumExample[]> {
   const all = itemsIn(labelled, repository);
-  const lines = ['# **Referat af møde i Økonomiudvalget**', 'Mødedato: 14-10-2026'];
+  const lines = [`# **Referat af møde i ${body}**`, 'Mødedato: 14-10-2026'];
   const labels = labelled.items.flatMap(([index, sections], number) => {
     const { titel = '', afsnit = [] } = all[index] ?? {};
     lines.push(`# **Punkt ${number + 1}: ${plain(titel)}**`);
@@ -86,7 +90,7 @@ export async function examplesOf(labelled: Entry, organisation: number, reposito
       }));
     });
   });
-  const { segmented, context } = await extractDraft(typeset(parseSource(lines.join('\n')), style).document, null);
+  const segmented = await segmentPages(typeset(parseSource(lines.join('\n')), style).document);
   const found = segmented.items.flatMap((segment) => {
     const scope = { segmented, context, segment, candidates: undefined };
     const sums = sumsIn(itemSpan(segment), [], scope);

@@ -17,11 +17,13 @@ import { heldOutWeights, scoreOf } from '../payees/held-out.ts';
 import { examplesOf, labelledSums, type SumExample } from './examples.ts';
 
 const details = path.join(packageRoot, 'extractors', 'assemble', 'details');
-const folds = 5;
+const folds = 4;
 /** The L2 penalties. The payees' weights start from those of the general ranker. */
-const ridges = { kinds: 0.1, payees: 0.3 } as const;
+const ridges = { kinds: 0.5, payees: 0.3 } as const;
 /** A feature without a larger weight is left out of the file. */
-const minWeight = 0.1;
+const minWeight = 0.05;
+/** A sum has many features, so the fit of kinds takes small steps. */
+const rate = 0.1;
 
 function fitKinds(examples: readonly SumExample[]): KindWeights {
   const problems = examples.map(({ organisation, kind, features }) => ({
@@ -29,7 +31,7 @@ function fitKinds(examples: readonly SumExample[]): KindWeights {
     choices: proposedKinds.map((_, i) => ({ features: features.map((name) => `${i}${name}`) })),
     targets: proposedKinds.map((each) => each === kind),
   }));
-  const fitted = fitSoftmax(problems, ridges.kinds);
+  const fitted = fitSoftmax(problems, ridges.kinds, {}, rate);
   const names = Object.keys(fitted).flatMap((name) => (name.startsWith('0') ? name.slice(1) : []));
   const rows = names.map((name) => [name, proposedKinds.map((_, i) => fitted[`${i}${name}`] ?? 0)] as const);
   return Object.fromEntries(rows.filter(([, weights]) => weights.some((weight) => Math.abs(weight) >= minWeight)));

@@ -32,7 +32,7 @@ export const grantWords = perLexicon(({ language: { sums } }) => ({
 }));
 
 function cellsOf(line: Span, text: string): Span[] {
-  return Array.from(sliceOf(text, line).matchAll(/[^\t]{1,400}/gu), ({ 0: cell, index }) =>
+  return Array.from(text.slice(line.start, line.end).matchAll(/[^\t]{1,400}/gu), ({ 0: cell, index }) =>
     trimmed(text, { start: line.start + index, end: line.start + index + cell.length }),
   );
 }
@@ -65,7 +65,7 @@ export function grantRowsIn(span: Span, scope: ItemScope): GrantRow[] {
   const rows: GrantRow[] = [];
   let table: (Columns & { list: number }) | undefined;
   let skipped = 0;
-  for (const line of sliceOf(layout.text, span).includes('\t') ? paragraphsOf(scope, span) : []) {
+  for (const line of layout.text.slice(span.start, span.end).includes('\t') ? paragraphsOf(scope, span) : []) {
     const cells = cellsOf(line, layout.text);
     const head = columnsIn(cells, scope);
     const isRow = !head && cells.length > 1 && /\d/u.test(sliceOf(folded, line));
@@ -82,7 +82,7 @@ export function grantRowsIn(span: Span, scope: ItemScope): GrantRow[] {
 }
 
 function sumFilling(cell: Span, { segmented: { layout, lexicon } }: ItemScope): Money | undefined {
-  const text = sliceOf(layout.text, cell);
+  const text = layout.text.slice(cell.start, cell.end);
   const [sum, other] = /\p{L}|\p{Sc}/u.test(text) ? moneyIn(text, lexicon) : figuresIn(text, lexicon);
   return sum && !other && sum.value > 0 && !text.includes('%') ? { ...sum, ...placedIn(sum, cell) } : undefined;
 }

@@ -69,7 +69,8 @@ export function withKind(sum: PrintedSum, isInText: boolean, reading: Reading): 
     return isOwn && !marked ? unknown(unmarked) : unmarked;
   }
   const { kind, expenditure } = sum.tagged;
-  const limits = isOwn ? statedLimits(sum, reading) : isListed(sum) ? listed : reported;
+  const elsewhere = isListed(sum) ? listed : reported;
+  const limits = sum.isProposed ? proposedLimits : isOwn ? statedLimits(sum, reading) : elsewhere;
   const read: Sum = { ...sum, isOwn, kind, ...stateAt(expenditure, limits), reason: 'tagger' };
   return marked && isCounted(read) ? { ...unknown(read), reason: 'model' } : read;
 }
@@ -99,7 +100,6 @@ export function contextOf({ wording, list, start }: PrintedSum, reading: Reading
 
 function statedLimits(sum: PrintedSum, reading: Reading): Limits {
   const { wording, tagged, hasSign, clause } = sum;
-  if (sum.isProposed) return proposedLimits;
   if (isAgainst(wording)) return stated[wording];
   const { segmented, passages } = reading.place;
   const context = contextOf(sum, reading);

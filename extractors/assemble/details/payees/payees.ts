@@ -49,7 +49,8 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
     return lead && lead.end <= (sum.list ?? sum.start) ? { ...lead, source: 'decision' } : undefined;
   }
   if (!isOwn) return inReport(sum, stated, near, reading);
-  if (near.length > 0) return stated && !isOneOfSeveral(stated, sum, sums, place) ? { ...stated, source: 'decision' } : undefined;
+  if (near.length > 0)
+    return stated && !isOneOfSeveral(stated, sum, sums, place) ? { ...stated, source: 'decision' } : undefined;
   // In "We grant £40 to the Choir. We spend £900 on the roof.", the name belongs to the other sum.
   const isTaken = ({ start }: Span): boolean =>
     sums.some(({ sentence, value }) => value !== sum.value && sentence.start <= start && start < sentence.end);
@@ -67,7 +68,9 @@ function isOneOfSeveral(name: Span, { sentence }: PrintedSum, sums: readonly Spa
     return wordsOfName(link).every((word) => lexicon.language.general.and.includes(word));
   };
   const firms = spansIn(sums, sentence).length > 1 ? [] : mentionsIn(sentence, place).filter(({ hasForm }) => hasForm);
-  return firms.some((firm) => overlaps(firm, name)) && firms.some((firm) => !isSame(firm, name, place) && isJoined(firm));
+  return (
+    firms.some((firm) => overlaps(firm, name)) && firms.some((firm) => !isSame(firm, name, place) && isJoined(firm))
+  );
 }
 
 /** Null if a model says that the sum has no payee. */
@@ -90,7 +93,10 @@ export function withRankedPayees(sums: readonly Sum[], reading: Reading): readon
     const others = sharedLength([name], ownSpans(reading)) > 0 ? [] : place.item.decisions.flatMap(wordingOf);
     const isTaken = sharedLength([name], [...neighbours, ...others]) > 0;
     const isRuledOut =
-      isOneOfSeveral(name, sum, sums, place) || isMover(name, place) || opensMotion(name, place) || (!isTableRow(sum, place) && isAttendeeOrTitle(name, place));
+      isOneOfSeveral(name, sum, sums, place) ||
+      isMover(name, place) ||
+      opensMotion(name, place) ||
+      (!isTableRow(sum, place) && isAttendeeOrTitle(name, place));
     return !isTaken && !isRuledOut ? { ...sum, payee: { ...name, source: 'ranker' } } : sum;
   });
 }

@@ -14,6 +14,8 @@ export const minProposed = 0.5;
 const reach = 40;
 /** Letters of a neighbouring word, and at the end of the name, which tell a club from a fund and give away no name. */
 const [stemLength, endingLength] = [5, 4];
+/** A year is none. */
+const postcode = / (?!20)\d{4} $/u;
 
 /** The whole names among the ranker's choices within the sentence, with the words beside each as further features. */
 export function proposedChoices(sum: PrintedSum, sums: readonly PrintedSum[], scope: ItemScope): Choice[] {
@@ -30,8 +32,14 @@ export function proposedChoices(sum: PrintedSum, sums: readonly PrintedSum[], sc
   return all.flatMap((choice) => {
     const { name, words, features } = choice;
     if (!name) return choice;
-    const isOwn = ownNames.has(words.slice(words.indexOf(' ') + 1));
-    if (!overlaps(name, sum.sentence) || features.includes('part') || isOwn) return [];
+    const [before, after] = [text.slice(Math.max(0, name.start - 6), name.start), text.slice(name.end, name.end + 2)];
+    // The town of an address, the municipality itself, and a name with the words that lead on to its sum.
+    const isOther =
+      postcode.test(before) ||
+      ownNames.has(words.slice(words.indexOf(' ') + 1)) ||
+      (/ \p{Ll}{1,20}$/u.test(text.slice(name.start, name.end)) && features.includes('longer') && /^ \d/u.test(after));
+    if (!overlaps(name, sum.sentence) || features.includes('part') || isOther) return [];
+    const [, article = ''] = /[\p{Ll},] (\p{Lu}\p{Ll}{1,2} )$/u.exec(before) ?? [];
     const [last, second] = stemsIn(name.start - reach, name.start).reverse();
     const [next] = stemsIn(name.end, name.end + reach);
     const side = name.start < sum.start ? 'first' : 'last';
@@ -41,7 +49,7 @@ export function proposedChoices(sum: PrintedSum, sums: readonly PrintedSum[], sc
       ...[`word after ${next}`, `${side}, word after ${next}`, `ending ${words.slice(-endingLength)}`],
       ...new Set(lead.flatMap((stem) => (stem.length === stemLength ? `lead ${stem}` : []))),
     ];
-    return { ...choice, features: [...features, ...beside] };
+    return { name: { ...name, start: name.start - article.length }, words, features: [...features, ...beside] };
   });
 }
 

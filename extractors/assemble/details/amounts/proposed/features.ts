@@ -78,7 +78,8 @@ export function kindFeatures(
   );
   // A row or a point depends on the line that leads to its list.
   const colon = layout.text.slice(body.start, sum.line.start).lastIndexOf(':\n') + body.start;
-  const intro = colon < body.start ? [] : tokensOf(layout.text.slice(Math.max(body.start, colon - reach.characters), colon));
+  const intro =
+    colon < body.start ? [] : tokensOf(layout.text.slice(Math.max(body.start, colon - reach.characters), colon));
   const rest = tokensOf(layout.text.slice(sum.end, Math.min(sum.sentence.end, sum.end + reach.characters)));
   const others = role === 'decision' ? recommended.map(({ value }) => value / sum.value) : [];
   const features = [

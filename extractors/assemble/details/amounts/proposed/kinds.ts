@@ -1,10 +1,11 @@
 // A linear model gives the kinds of the sums under a label of recommendation or decision. `npm run train:sums` fits it.
-import { overlaps } from '#extractors/text/span.ts';
+
 import { type ItemScope, wordsIn } from '#extractors/assemble/details/place.ts';
 import { detailWords } from '#extractors/assemble/details/words.ts';
 import { isOldText } from '#extractors/languages/old-spelling.ts';
 import { fold } from '#extractors/text/folding.ts';
 import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
+import { overlaps } from '#extractors/text/span.ts';
 import type { PrintedSum } from '../sums.ts';
 import { kindFeatures, type Section } from './features.ts';
 import committed from './weights.json' with { type: 'json' };
@@ -69,11 +70,19 @@ export function opinionOn(features: readonly string[], weights: KindWeights): No
 }
 
 /** The model's opinion replaces the tagger's. Where the tagger is turned off, no sum has a kind. */
-export function withProposedKinds(sums: readonly PrintedSum[], wording: readonly Section[], scope: ItemScope): PrintedSum[] {
+export function withProposedKinds(
+  sums: readonly PrintedSum[],
+  wording: readonly Section[],
+  scope: ItemScope,
+): PrintedSum[] {
   const described = proposedFeatures(scope.candidates ? sums : [], wording, scope);
+  // The model takes each sum to be adopted. A decision's text may end before its list does.
+  const stated = new Set(sums.filter((sum) => wording.some(({ body }) => overlaps(body, sum))));
+  const isRow = (sum: PrintedSum): boolean => sum.list !== undefined && wordsIn(scope, sum.line) <= maxRowWords;
+  const lists = new Set([...stated].filter(isRow).map(({ list }) => list));
   return sums.map((sum) => {
-    const features = described.get(sum);
-    const list = wordsIn(scope, sum.line) > maxRowWords ? undefined : sum.list;
+    const features = stated.has(sum) || (isRow(sum) && lists.has(sum.list)) ? described.get(sum) : undefined;
+    const list = isRow(sum) ? sum.list : undefined;
     return features ? { ...sum, list, tagged: opinionOn(features, committed), isProposed: true } : sum;
   });
 }

@@ -99,7 +99,8 @@ function tiesOf(whole: Sum, sum: Sum, { place: { segmented } }: Reading): Tie[] 
   const link = sliceOf(folded, between);
   const ties: Tie[] = hasCue(detailWords(lexicon).breakdown, folded, between) ? ['included'] : [];
   if (sum.isGiven) return ties;
-  if (/\([^()]{0,40}$|\d (?:\p{L}{1,12} )?(?:[×@]|\p{L}{1,2})$/u.test(link)) ties.push('aside');
+  const isAdded = lexicon.language.general.and.some((and) => link.trimEnd().endsWith(` ${and}`)) && !link.includes('(');
+  if (!isAdded && /\([^()]{0,40}$|\d (?:\p{L}{1,12} )?(?:[×@]|\p{L}{1,2})$/u.test(link)) ties.push('aside');
   // "Telephone £65.00 (whole bill £115.00, clerk's share £50.00)"
   if (sum.head === 'payments' && /\d\s\(\p{L}[^()]{1,80}$/u.test(folded.slice(sum.line.start, sum.start)))
     ties.push('alternative');
