@@ -71,6 +71,13 @@ testFacts([
       ['at der gives tilskud på i alt 0,6 mio. kr.', 'Godkendt. Resten af puljen tildeles Klitby Frivilligcenter.'],
       '600000',
     ],
+    [
+      [
+        'at puljen fordeles.',
+        'Udvalget tildeler følgende tilskud:\nKlitby Kor: 5.000 kr.\nKlitby Roklub: 8.000 kr.\nFonden for Klitby Mølle: 4.000 kr.',
+      ],
+      '5000 Klitby Kor; 8000 Klitby Roklub; 4000 Fonden for Klitby Mølle',
+    ],
   ]),
   ...rows('a table of grants', shared, [
     [

@@ -37,12 +37,12 @@ function fitKinds(examples: readonly SumExample[]): KindWeights {
   return Object.fromEntries(rows.filter(([, weights]) => weights.some((weight) => Math.abs(weight) >= minWeight)));
 }
 
-/** An adjustment may count or not. */
+/** A rise in a budget may count or not. */
 function heldOutKinds(examples: readonly SumExample[]): string {
   let [right, given, wanted] = [0, 0, 0];
   for (const [fold, own] of Map.groupBy(examples, ({ organisation }) => organisation % folds)) {
     const weights = fitKinds(examples.filter(({ organisation }) => organisation % folds !== fold));
-    for (const { kind, features } of own.filter((each) => each.kind !== 'adjustment')) {
+    for (const { kind, features } of own.filter((each) => each.kind !== 'rebudgeting')) {
       const counts = opinionOn(features, weights).expenditure >= proposedLimits.sure;
       right += Number(counts && kind === 'expenditure');
       given += Number(counts);

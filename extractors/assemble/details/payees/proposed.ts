@@ -9,7 +9,7 @@ import { bestName } from './ranker.ts';
 import { payeeWords } from './words.ts';
 
 /** The probability from which a name is given. */
-export const minProposed = 0.5;
+export const minProposed = 0.4;
 /** Characters on either side of a name that hold the words beside it. */
 const reach = 40;
 /** Letters of a neighbouring word, and at the end of the name, which tell a club from a fund and give away no name. */

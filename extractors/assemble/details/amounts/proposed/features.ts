@@ -93,7 +93,7 @@ export function kindFeatures(
     ...bagOf('after', after),
     ...bagOf('intro', intro.slice(-reach.lead)),
     ...bagOf('rest', rest.slice(0, reach.earlier)),
-    ...bagOf('around', [...governing, ...after]),
+    ...bagOf('vicinity', [...governing, ...after]),
     ...bagOf('title', tokensOf(sliceOf(layout.text, segment.title))),
     ...steps('digits', Math.log10(Math.abs(sum.value)) + 1, [3, 4, 5, 7, 8, 9]),
     ...steps(`${role} offset`, sum.start - body.start, [200, 500, 1000]),

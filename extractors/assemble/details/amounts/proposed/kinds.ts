@@ -6,12 +6,14 @@ import { isOldText } from '#extractors/languages/old-spelling.ts';
 import { fold } from '#extractors/text/folding.ts';
 import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
 import { overlaps } from '#extractors/text/span.ts';
+import { tablesAmong } from '../lists.ts';
 import type { PrintedSum } from '../sums.ts';
+import { isAgainst } from '../wording.ts';
 import { kindFeatures, type Section } from './features.ts';
 import committed from './weights.json' with { type: 'json' };
 
-/** A `part` is a share or the source of another sum. An `adjustment` raises a budget to what is spent anyway. */
-export const proposedKinds = ['expenditure', 'part', 'adjustment', 'income', 'fee', 'other'] as const;
+/** A `part` is a share or the source of another sum. `rebudgeting` raises a budget to what is spent anyway. */
+export const proposedKinds = ['expenditure', 'part', 'rebudgeting', 'income', 'fee', 'other'] as const;
 export type ProposedKind = (typeof proposedKinds)[number];
 
 /** For each feature, its weights in the order of `proposedKinds`. */
@@ -21,8 +23,8 @@ export type KindWeights = Readonly<Record<string, readonly number[]>>;
 const language = 'da';
 /** The probabilities of expenditure from which a sum is unknown, and from which it counts. */
 export const proposedLimits = { doubtful: 0.2, sure: 0.5 } as const;
-/** An adjustment may be called spending or not, so a sure one is unknown. */
-const adjustmentShare = 0.35;
+/** A rise in a budget may be called spending or not, so a sure one is unknown. */
+const rebudgetingShare = 0.35;
 
 /** Words of a line that is a point of a recommendation, although it may look like a row. */
 const maxRowWords = 12;
@@ -64,8 +66,8 @@ export function opinionOn(features: readonly string[], weights: KindWeights): No
   const chance = (kind: ProposedKind): number => (odds[proposedKinds.indexOf(kind)] ?? 0) / total;
   const best = proposedKinds[odds.indexOf(Math.max(...odds))] ?? 'other';
   return {
-    kind: best === 'part' || best === 'adjustment' ? 'other' : best,
-    expenditure: chance('expenditure') + adjustmentShare * chance('adjustment'),
+    kind: best === 'part' || best === 'rebudgeting' ? 'other' : best,
+    expenditure: chance('expenditure') + rebudgetingShare * chance('rebudgeting'),
   };
 }
 
@@ -80,9 +82,21 @@ export function withProposedKinds(
   const stated = new Set(sums.filter((sum) => wording.some(({ body }) => overlaps(body, sum))));
   const isRow = (sum: PrintedSum): boolean => sum.list !== undefined && wordsIn(scope, sum.line) <= maxRowWords;
   const lists = new Set([...stated].filter(isRow).map(({ list }) => list));
-  return sums.map((sum) => {
+  const read = sums.map((sum): PrintedSum => {
     const features = stated.has(sum) || (isRow(sum) && lists.has(sum.list)) ? described.get(sum) : undefined;
     const list = isRow(sum) ? sum.list : undefined;
     return features ? { ...sum, list, tagged: opinionOn(features, committed), isProposed: true } : sum;
   });
+  const likeOthers = new Map(tablesAmong(read.filter(({ isProposed }) => isProposed)).flatMap(withCommonOpinion));
+  return read.map((sum) => likeOthers.get(sum) ?? sum);
+}
+
+/** A row of a name and a sum says nothing by itself, so one that may be spent is as likely to as the middle row of its list. */
+function withCommonOpinion(rows: readonly PrintedSum[]): [PrintedSum, PrintedSum][] {
+  const chance = ({ tagged }: PrintedSum): number => tagged?.expenditure ?? 0;
+  const middle = rows.toSorted((a, b) => chance(a) - chance(b))[Math.floor((rows.length - 1) / 2)];
+  if (!middle || new Set(rows.map(({ line }) => line)).size < rows.length) return [];
+  return rows
+    .filter((row) => !isAgainst(row.wording) && chance(row) >= proposedLimits.doubtful && chance(row) < chance(middle))
+    .map((row) => [row, { ...row, tagged: middle.tagged }]);
 }
