@@ -64,7 +64,7 @@ testFacts([
     [['at der bevilges 60.000 kr. til Fonden for Klitby Mølle til nye vinger.'], '60000 Fonden for Klitby Mølle'],
     [['at ansøgningen fra Klitby Kor om 50.000 kr. imødekommes med 20.000 kr.'], '20000 Klitby Kor'],
     [['at der gives en anlægsbevilling på 400.000 kr. til et fortov på Karen Holms Allé.'], '400000'],
-    [['at der ydes støtte til Tangvej 3, 5672 Klitby med 37.000 kr.'], '37000'],
+    [['at der ydes støtte til Tangvej 3A, 5672 Klitby med 37.000 kr.'], '37000'],
     [['at ansøgningen behandles.', 'Fritidsrådet imødekommer ansøgningen med 8.000 kr.'], '8000'],
     [['at der bevilges 50.000 kr. til en festival.', 'Godkendt, idet der bevilges 30.000 kr.'], '30000'],
     [

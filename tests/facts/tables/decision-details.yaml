@@ -13,7 +13,7 @@
         At 3) bevillingen på i alt 5,7 mio. kr. finansieres med 2,2 mio. kr. af kassen.
         Beslutning:
         Indstillingen godkendt.
-      expenditure: 5700000
+      expenditure: 4500000 | 1200000
     - da: Til Læseforeningen bevilgedes for 1912-13 140 Kr.
       amounts: expenditure 140
       currencies: DKK

@@ -16,6 +16,7 @@ const reach = 40;
 const [stemLength, endingLength] = [5, 4];
 /** A year is none. */
 const postcode = / (?!20)\d{4} $/u;
+const houseNumber = / \d{1,3}\p{L}$/u;
 
 /** The whole names among the ranker's choices within the sentence, with the words beside each as further features. */
 export function proposedChoices(sum: PrintedSum, sums: readonly PrintedSum[], scope: ItemScope): Choice[] {
@@ -33,9 +34,10 @@ export function proposedChoices(sum: PrintedSum, sums: readonly PrintedSum[], sc
     const { name, words, features } = choice;
     if (!name) return choice;
     const [before, after] = [text.slice(Math.max(0, name.start - 6), name.start), text.slice(name.end, name.end + 2)];
-    // The town of an address, the municipality itself, and a name with the words that lead on to its sum.
+    // A part of an address, the municipality itself, and a name with the words that lead on to its sum.
     const isOther =
       postcode.test(before) ||
+      houseNumber.test(words) ||
       ownNames.has(words.slice(words.indexOf(' ') + 1)) ||
       (/ \p{Ll}{1,20}$/u.test(text.slice(name.start, name.end)) && features.includes('longer') && /^ \d/u.test(after));
     if (!overlaps(name, sum.sentence) || features.includes('part') || isOther) return [];
