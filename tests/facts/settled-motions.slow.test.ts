@@ -116,7 +116,7 @@ testFacts([
         '',
         '!Carried',
       ],
-      ['2 step adopted Webb', '2 business adopted Voss 4-2'],
+      ['2 step adopted Webb', '2 business adopted-amended Voss 4-2'],
     ],
     [
       [

@@ -54,7 +54,7 @@ export function oneDecisionPerMotion(decisions: readonly Decision[], context: De
     rows.push(
       ...all
         .filter((row) => !isPartOfAnother(row, all, context))
-        .map((row) => ({ ...row, decision: withMotionWords(row, context) })),
+        .map((row) => ({ ...row, decision: withMotionWords(withAmendments(row, motions), context) })),
     );
   }
   return rows.map(({ decision }) => decision);
@@ -123,6 +123,18 @@ function withoutOtherMotions(row: Row, motions: readonly Motion[], context: Deci
   if (before.length === 0) return row;
   const proposed = outcomeIn(segmented, before)?.outcome ?? 'adopted';
   return { motion, decision: { ...decision, ...hull(before), passages: before, proposed } };
+}
+
+/** A motion that is put again has the amendments of its first wording, which gets no row. */
+function withAmendments(row: Row, motions: readonly Motion[]): Row {
+  const { motion, decision } = row;
+  const isAmended =
+    !motion.isSubstitute &&
+    motions.some(({ isReplaced }) => isReplaced) &&
+    motions.some((each) => each.parent === motion && each.rank === 'amendment' && fateOf(each) === 'carried');
+  return isAmended && decision.proposed === 'adopted'
+    ? { motion, decision: { ...decision, proposed: 'adopted-amended' } }
+    : row;
 }
 
 /** "~The main motion was carried.~" keeps where that motion was put, for the search for its operative text. */
