@@ -3,7 +3,7 @@ import type { Outcome } from '#schemas/record.ts';
 import type { DecisionAnnotation } from './annotation.ts';
 import { carried, type Fate, type Proposal, passing } from './proposal.ts';
 
-export interface Conclusion {
+interface Conclusion {
   readonly outcome: Outcome;
   /** The key of the last row that applied. */
   readonly reason: string;

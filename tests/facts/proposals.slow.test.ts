@@ -48,6 +48,31 @@ it.each<[Point[], string, string]>([
   expect((await decisionsIn(minutesOf(asked, verdict))).map(summaryOf).join(', ')).toBe(expected);
 });
 
+it.each([
+  'Ansøgningen imødekommes.',
+  'Godkendt trods forvaltningens indstilling.',
+  'Byrådet besluttede, imod indstillingen, at bevilge 20.000 kr.',
+  'Byrådet besluttede:\nat imødekomme ansøgningen med 7.278 kr.',
+])('does not take a grant for the refusal that was recommended: %s', async (verdict) => {
+  expect((await decisionsIn(minutesOf(['refuse'], verdict))).map(({ outcome }) => outcome)).toEqual(['adopted']);
+});
+
+it.each([
+  ['Udvalget afslog ansøgningen i maj. Forvaltningen indstiller nu:', 'adopted'],
+  ['Forvaltningen indstiller, at der gives afslag på følgende ansøgninger:', 'rejected'],
+])('lets only the lead-in itself ask for all points: %s', async (lead, expected) => {
+  const text = [
+    '!Indstilling',
+    lead,
+    '1. Nye borde til Roklubben',
+    '2. Nye stole til koret',
+    '!Beslutning',
+    'Godkendt.',
+  ];
+  const decisions = await decisionsIn(itemMinutes('da', text.join('\n'), { metBy: 'Byrådet' }));
+  expect(decisions.map(({ outcome }) => outcome)).toEqual([expected]);
+});
+
 it('gives a grant beside a refusal its sum, and both rows the vote on their verdict', async () => {
   const decisions = await decisionsIn(minutesOf(['refuse', 'grant'], 'Godkendt.\nFor stemte 3. Imod stemte 1.'));
   expect(decisions.map(({ amounts, votes }) => [amounts.map(({ value }) => value), votes])).toEqual([
@@ -105,13 +130,16 @@ it.each<[Code, string, string[]]>([
   expect((await decisionsIn(itemMinutes(code, text))).map(({ outcome }) => outcome)).toEqual(expected);
 });
 
-it('takes a body’s own proposal to a higher one for a decision, beside a minor one', async () => {
+it.each([
+  ['Uppdra åt hamnchefen att informera båtägarna.', ['recommended', 'adopted']],
+  ['Ärendet bordläggs till nästa sammanträde.', ['postponed']],
+])('reads a body’s own proposal to a higher one beside: %s', async (decision, expected) => {
   const text = [
     ...['!TEKNISKA NÄMNDENS BESLUTSFÖRSLAG TILL KOMMUNFULLMÄKTIGE', 'Hamnavgiften höjs med 12 % från den 1 januari.'],
-    ...['!TEKNISKA NÄMNDENS BESLUT', 'Uppdra åt hamnchefen att informera båtägarna.'],
+    ...['!TEKNISKA NÄMNDENS BESLUT', decision],
   ];
   const decisions = await decisionsIn(itemMinutes('sv', text.join('\n'), { metBy: 'Tekniska nämnden' }));
-  expect(decisions.map(({ outcome }) => outcome)).toEqual(['recommended', 'adopted']);
+  expect(decisions.map(({ outcome }) => outcome)).toEqual(expected);
 });
 
 it('refuses the motion in the title by following the advice to refuse it', async () => {

@@ -4,6 +4,7 @@
 //   ~The fee is raised by 12 %.~                           The harbour master is to tell the owners.
 import type { DecisionAnnotation } from '#extractors/annotations/annotation.ts';
 import { decided } from '#extractors/annotations/outcome-table.ts';
+import { passing } from '#extractors/annotations/proposal.ts';
 import { barredBy } from '#extractors/annotations/regions.ts';
 import { factSpan, sharedLength } from '#extractors/annotations/spans.ts';
 import { referenceIn } from '#extractors/assemble/details/reference.ts';
@@ -18,11 +19,12 @@ import { minSure } from './rows.ts';
 /** Words from the body's name to that of the higher one: "'s proposal to the". */
 const maxLabelWords = 4;
 
-/** None if a decision quotes it, or may only answer it. */
+/** None if a decision quotes it, may only answer it, or stops the matter. */
 export function ownAdvice(item: Item, found: readonly DecisionAnnotation[], draft: Draft): DecisionAnnotation[] {
   const { segmented, regions = [] } = draft;
   const [first] = found;
-  if (!first || first.source === 'profile') return [];
+  const goesAhead = found.every(({ outcome }) => passing.has(outcome) || outcome === 'noted');
+  if (!first || first.source === 'profile' || !goesAhead) return [];
   const { source, under } = first;
   return (segmented.items[item.order - 1]?.sections ?? []).flatMap(({ role, heading, body }) => {
     if (role !== 'recommendation' || !heading || body.start >= body.end || !isOwnLabel(heading, draft)) return [];

@@ -5,6 +5,7 @@
 
 import { type Ask, type Proposal, passing } from '#extractors/annotations/proposal.ts';
 import { factSpan, sharedLength } from '#extractors/annotations/spans.ts';
+import { sentencesOf } from '#extractors/assemble/details/place.ts';
 import { spansOfPoints } from '#extractors/assemble/details/points.ts';
 import { referenceIn } from '#extractors/assemble/details/reference.ts';
 import { cuesIn, detailWords, hasCue } from '#extractors/assemble/details/words.ts';
@@ -19,6 +20,7 @@ import { overlaps, type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Outcome } from '#schemas/record.ts';
 import { isFinal } from '../superiors.ts';
 import type { Answer } from './answers.ts';
+import { contrary } from './refusals.ts';
 
 export interface Link {
   readonly verdict: PointVerdict;
@@ -75,7 +77,7 @@ export function proposalsOf(
   const answers =
     clause !== undefined &&
     (passing.has(said.reading)
-      ? onlyAnswers(clause, answer.draft)
+      ? onlyAnswers(clause, answer.draft) && !namesMatter(clause, answer.draft)
       : isOnWhole(clause, segmented) && hasCue(resultMatchers(segmented.lexicon).negations, segmented.folded, clause));
   const proposals = points.map((point) => ({
     ...said,
@@ -90,9 +92,11 @@ export function proposalsOf(
 function askAt(point: Span, answer: Answer): Ask {
   const { layout, lexicon } = answer.draft.segmented;
   const [[list = point], [first = point]] = [answer.recommendation, answer.points];
-  const lead = layout.text.slice(list.start, first.start);
+  const lead = sentencesOf(answer.draft, [{ start: list.start, end: Math.max(list.start, first.start) }])
+    .map((each) => sliceOf(layout.text, each))
+    .findLast((each) => each.includes(':'));
   const ask = askOf(sliceOf(layout.text, point), lexicon);
-  if (ask === 'do' && lead.includes(':') && askOf(lead, lexicon) === 'refuse') return 'refuse';
+  if (ask === 'do' && lead && askOf(lead, lexicon) === 'refuse') return 'refuse';
   // Among other points, a delay or a referral is a step in the plan that is adopted.
   const isOnMatter = ask === 'note' || answer.points.length === 1;
   return ask === 'refuse' || (isLearned(answer) && isOnMatter) ? ask : 'do';
@@ -101,15 +105,26 @@ function askAt(point: Span, answer: Answer): Ask {
 /** It has no matter of its own: "Indstillingen tiltrådt.", "Godkendt med bemærkning om …", unlike "Godkendt, at …". */
 export function onlyAnswers(clause: Span, draft: Draft): boolean {
   const { folded, lexicon } = draft.segmented;
+  if (hasCue(contrary(lexicon), folded, clause)) return false;
   if (hasCue(detailWords(lexicon).recommendations, folded, clause) || referenceIn([clause], draft) !== null)
     return true;
   const words = outcomeIn(draft.segmented, [clause])?.span;
   if (!words || wordCount(folded, clause.start, words.start) > 1) return false;
   const { details, general } = lexicon.language;
-  const [, comma, next] = /^(,)? (\p{L}{1,20})/u.exec(folded.slice(words.end, clause.end)) ?? [];
+  const [, comma, next] = /^([,:])?\s(\p{L}{1,20})/u.exec(folded.slice(words.end, clause.end)) ?? [];
   const [, second = ''] = folded.slice(words.start, words.end).split(' ', 2);
   if (next === undefined || details.remarks.includes(second)) return true;
   return comma ? !general.that.includes(next) : details.remarks.includes(next);
+}
+
+/** "~Ansøgningen~ imødekommes." grants it, whatever was recommended, unlike "Udvalget tiltrådte." */
+function namesMatter(clause: Span, draft: Draft): boolean {
+  const { segmented } = draft;
+  const subject = { start: clause.start, end: outcomeIn(segmented, [clause])?.span.start ?? clause.start };
+  const { recommendations, superiors } = detailWords(segmented.lexicon);
+  if (wordCount(segmented.folded, subject.start, subject.end) === 0 || referenceIn([clause], draft) !== null)
+    return false;
+  return !hasCue(recommendations, segmented.folded, clause) && !hasCue(superiors, segmented.folded, subject);
 }
 
 /** Without a verdict, its vote decides, or else the word lists, or words that order something. */

@@ -25,7 +25,7 @@ const minCaptions = 3;
 const minAnswered = 0.75;
 /** A name of up to four words, and a dash. */
 const caption =
-  /(?<=^|\s)\p{Lu}[\p{L}.&/,-]{0,30}(?: [\p{L}.&/,-]{1,30}){0,3}(?: [-–] \p{Lu}\p{L}{1,30})? [-–] (?=\p{L})/gu;
+  /(?<=^|\s)(?<![-–] )\p{Lu}[\p{L}.&/,-]{0,30}(?: [\p{L}.&/,-]{1,30}){0,3}(?: [-–] \p{Lu}\p{L}{1,30})? [-–] (?=\p{L})/gu;
 
 export function matterRows(answer: Answer): DecisionAnnotation[] | undefined {
   const { draft, text, found } = answer;

@@ -20,7 +20,7 @@ const maxLeadWords = 4;
 /** Words of a sentence that only follows a recommendation, with its movers. */
 const maxFollowingWords = 45;
 
-const contrary = perLexicon(({ language }) => listMatcher(language.effects.contrary));
+export const contrary = perLexicon(({ language }) => listMatcher(language.effects.contrary));
 
 export function followsRefusal(own: readonly Span[], operative: readonly Span[], draft: Draft): boolean {
   return (refuses(operative, draft) || recommendsRefusal(own, operative, draft)) && follows(own, operative, draft);

@@ -34,15 +34,16 @@ export function wholeRows(verdict: PointVerdict, answer: Answer): readonly Decis
   const isAgreed = host !== undefined && agrees(host, verdict, outcomeOf(said).outcome, answer);
   const read = isAgreed && passing.has(said.reading) && passing.has(host.outcome) ? host.outcome : undefined;
   const answers = onlyAnswers(clause, draft);
-  const hasPoints = answers && points.length > 0 && !followsOther(clause, answer) && !hasOwnPoints(clause, answer);
-  const all = proposalsOf(points, clause, read ? { reading: read } : said, answer);
-  const isDivided = outcomesOf({ verdict, proposals: all }).size > 1;
-  const proposals = isDivided && !hasPoints ? [said] : all;
+  const isOnOther = followsOther(clause, answer) || hasOwnPoints(clause, answer);
+  const hasPoints = answers && points.length > 0 && !isOnOther;
+  const proposals = proposalsOf(hasPoints ? points : [], clause, read ? { reading: read } : said, answer);
+  const isDivided = outcomesOf({ verdict, proposals }).size > 1;
   const [{ outcome, reason } = outcomeOf(said)] = proposals.map(outcomeOf);
-  if (!isLearned(answer) && !(isDivided && hasPoints && (isAgreed || host?.proposal?.asks === 'refuse')))
-    return undefined;
+  if (!isLearned(answer) && !(isDivided && (isAgreed || host?.proposal?.asks === 'refuse'))) return undefined;
   const isAsked = reason !== 'reader' && reason !== 'superiorConfirms';
-  const isRight = !(isDivided && hasPoints) && (isAsked ? groupOf(host?.outcome) === groupOf(outcome) : isAgreed);
+  // The readers know what another body has advised.
+  const isFollowed = isOnOther && passing.has(said.reading) && host?.proposal?.asks === 'refuse';
+  const isRight = !isDivided && (isAsked ? groupOf(host?.outcome) === groupOf(outcome) : isAgreed || isFollowed);
   const isLost = (each: Span): boolean => sharedLength([each], lostMotions) > 0;
   // A reader who has quoted a lost motion with the verdict may have taken its result.
   const isSure = clause.chance >= minSure || (host?.outcome === 'rejected' && isLost(host));
