@@ -1,6 +1,6 @@
 // Carries an answer for a folder, a body or the archive over to the sources, whose new files it concerns.
 
-import { isStricter, strictestOf } from '#operations/updates/answers/nesting.ts';
+import { isStricter, isSubfolder, resolved, strictestOf } from '#operations/updates/answers/nesting.ts';
 import {
   liftRestrictions,
   meaningsOf,
@@ -8,10 +8,17 @@ import {
   sourcesInside,
   waitForFiles,
 } from '#operations/updates/answers/restrict.ts';
-import { readSources } from '#operations/updates/places.ts';
+import { changePlace, isPaused, readSources } from '#operations/updates/places.ts';
 import type { Answered, GivenAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import type { AnswerChange, AnswerReport, AnswerRequest } from '#schemas/edits/publication-answer.ts';
+import type {
+  AnswerChange,
+  AnswerReport,
+  AnswerRequest,
+  PublicationAnswer,
+} from '#schemas/edits/publication-answer.ts';
+import type { Place } from '#schemas/updates.ts';
+import { filesOfSource } from './selected-files.ts';
 
 interface Request extends Pick<AnswerRequest, 'answered'> {
   readonly answer: AnswerChange;
@@ -38,6 +45,8 @@ export async function changeWithSources(
   const concerned = ofBody ? [] : sourcesInside(selected, folders).map(({ id }) => id);
   if (restricts && !ofBody) concerned.push(...(await restrictFolders(store, selected, folders, answer)));
   const results = await change();
+  const opens = !ofBody && (answer === 'already-public' || answer === 'by-wording');
+  const opened = opens ? await answerSources(store, sourcesInside(selected, folders), { answer, folders, kept }) : [];
   let lifted: string[] = [];
   if (ofBody) {
     const answers = new Map<string, GivenAnswer>();
@@ -55,10 +64,32 @@ export async function changeWithSources(
   }
   const sources = (await readSources(store)).sources
     .filter(
-      ({ id, waitsFor, answer: own }) => concerned.includes(id) && (waitsFor || (!ofBody && own !== 'already-public')),
+      ({ id, waitsFor, answer: own }) =>
+        opened.includes(id) || (concerned.includes(id) && (waitsFor || (!ofBody && own !== 'already-public'))),
     )
     .map(
       ({ place, waitsFor, answer: own }) => ({ place, answer: waitsFor ? 'needs-approval' : (own ?? 'none') }) as const,
     );
   return { results, sources, lifted };
+}
+
+interface Opening extends Pick<Request, 'kept'> {
+  readonly answer: PublicationAnswer;
+  readonly folders: readonly string[] | undefined;
+}
+
+/**
+ * A source without an answer takes that of its files, or a revision would take a published meeting away. One with
+ * files that stay restricted must be named. Returns their ids.
+ */
+async function answerSources(store: Store, sources: readonly Place[], opening: Opening): Promise<string[]> {
+  const { answer, folders = [], kept } = opening;
+  const opened: string[] = [];
+  for (const source of sources.filter((each) => !each.answer && !isSubfolder(each) && !isPaused(store, each))) {
+    const isNamed = folders.some((folder) => resolved(folder) === resolved(source.place));
+    if (!isNamed && kept.size > 0 && !kept.isDisjointFrom(await filesOfSource(store, source))) continue;
+    await changePlace(store, source.id, (place) => (place.answer ? undefined : { ...place, answer }));
+    opened.push(source.id);
+  }
+  return opened;
 }

@@ -1,4 +1,4 @@
-// Changes what the new files of sources get when stored files get an answer. Only an import opens a whole source.
+// Changes what the new files of sources get when stored files get an answer. Only an import opens a source that needs approval.
 import { existsSync, statSync } from 'node:fs';
 import type { GivenAnswer } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';

@@ -33,7 +33,7 @@ export function addPublication(program: Command): void {
     .summary('say whether the public may see files')
     .description(
       'Gives, changes or undoes the answer to "May the public see these files?" for files in the store. ' +
-        'New files in a folder get a stricter answer too. If --body makes files stricter than their source, all new files of that source wait for approval. Without an answer, the command counts the files that have each.',
+        'New files in a folder get a stricter answer too, or its first one. If --body makes files stricter than their source, all new files of that source wait for approval. Without an answer, the command counts the files that have each.',
     )
     .argument('[folder|file...]', 'as it was named at import, or a folder within a delivery')
     .addOption(storeOption())
@@ -132,7 +132,7 @@ function reportText(report: AnswerReport, flag: Flag | undefined, undo: string, 
     `Already public: ${number(alreadyPublic)}. Need approval: ${number(needsApproval)}. By wording: ${number(byWording)}. No answer: ${number(unanswered)}.`,
     ...lifted.map((place) => `${oneLine(place, 300)}: No longer restricted. New files get the answer of the source.`),
     ...sources.map(({ place, answer }) => `${oneLine(place, 300)}: ${newFilesText[answer]}`),
-    sources.length > 0 && remedyFor(flag, isForBody),
+    sources.some(({ answer }) => answer !== 'already-public') && remedyFor(flag, isForBody),
     changed > 0 && 'Websites, indexes and exports follow when you next run publish, push or export.',
   ]
     .filter(Boolean)
