@@ -34,12 +34,6 @@ export interface Outlets {
   indexed(): Promise<string>;
 }
 
-/** An output fails while a document waits for a person to check it, which the steps of these tests bring about. */
-export function isOnlyHeld(stderr: string): boolean {
-  const warnings = stderr.match(/^.{0,10}warning.*Left out .*/gm) ?? [];
-  return warnings.length > 0 && warnings.every((line) => /\((?:held|unchecked)\)/.test(line));
-}
-
 /** Another built checkout can be tested, such as an earlier release. */
 const root = process.env.FUZZ_CHECKOUT ?? path.join(import.meta.dirname, '..', '..');
 const program = path.join(root, 'bin', 'minutebook.mjs');
@@ -53,7 +47,10 @@ const run: typeof minutebook = process.env.FUZZ_CHECKOUT ? (...command) => end(b
 export async function openOutlets(
   ids: readonly string[],
   onPartial?: (printed: string) => void,
-  { keepsOutputs = false } = {},
+  {
+    keepsOutputs,
+    onEnd,
+  }: { keepsOutputs?: boolean; onEnd?(args: string[], code: number | null, stderr: string): void } = {},
 ): Promise<Outlets & { headers(scope: 'public' | 'review', route: string): Promise<Headers> }> {
   const folder = fs.mkdtempSync(path.join(scratchFolder(), 'outlets-'));
   const store = path.join(folder, 'store');
@@ -80,9 +77,9 @@ export async function openOutlets(
   await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).ok, { timeout: 60_000 }).toBe(true);
   const cli: Outlets['cli'] = async (...args) => {
     const { code, stdout, stderr } = await run(...command(...args));
+    onEnd?.(args, code, stderr);
     if (code === 8 && onPartial) onPartial(stdout + stderr);
-    else if (code !== 0 && !(code === 8 && isOnlyHeld(stderr)))
-      throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
+    else if (code !== 0) throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
     return stdout;
   };
   async function indexed(): Promise<string> {
