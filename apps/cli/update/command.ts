@@ -84,10 +84,14 @@ async function updateOnce({ force, every }: UpdateOptions, command: Command, sig
   );
   const results = [...result.sources, ...result.outputs];
   const failed = result.sources.filter(({ state }) => state === 'failed').length;
+  const changed = result.outputs.filter(
+    ({ kind, state, count }) => state === 'updated' && (kind !== 'index' || count > 0),
+  );
   showTaskWarnings(result.warnings, settings);
   if (settings.json && every) print(JSON.stringify(result));
   else if (settings.json) printJson(result);
-  else if (!settings.quiet) print([...outputLines(results), '', newsText(result.news, failed)].join('\n'));
+  else if (!settings.quiet)
+    print([...outputLines(results), '', newsText(result.news, failed, changed.length)].join('\n'));
   else {
     const told = outputLines(results.filter(({ problems }) => problems.some(isTold)));
     for (const line of [...told, ...result.news.unordered.listed.map(unorderedText)]) notice(line);

@@ -13,8 +13,8 @@ const shown = { meetings: 5, business: 4, files: 3, corrections: 10, searches: 5
 
 type Item = News['meetings']['listed'][number]['business'][number];
 
-/** With `failed` sources, nobody knows that nothing is new. */
-export function newsText(news: News, failed = 0): string {
+/** With `failed` sources, nobody knows that nothing is new. `changed` counts the outputs that were written. */
+export function newsText(news: News, failed = 0, changed = 0): string {
   const { meetings, papers, replaced, vanished, shortened, unordered, lostCorrections, waiting, searches } = news;
   const lines = [
     ...section(counted(meetings.total, 'new meeting'), meetings, shown.meetings, ({ business, ...meeting }) => [
@@ -46,9 +46,13 @@ export function newsText(news: News, failed = 0): string {
       ? [`New hits for ${counted(searches.length - shown.searches, 'more search', 'more searches')} are in --json.`]
       : []),
   ];
+  const nothing =
+    changed > 0
+      ? `No minutes are new, but ${counted(changed, 'output was', 'outputs were')} brought up to date.`
+      : 'Nothing is new.';
   const title = `${counted(waiting.total, 'document waits', 'documents wait')} for approval before publication`;
   return [
-    ...(lines.length > 0 || failed > 0 ? lines : ['Nothing is new.']),
+    ...(lines.length > 0 || failed > 0 ? lines : [nothing]),
     ...(failed > 0 ? [pc.yellow(`${counted(failed, 'source')} failed, so new minutes may be missing.`)] : []),
     ...section(
       `${counted(unordered.total, 'meeting waits', 'meetings wait')} for a choice between versions`,
