@@ -33,7 +33,7 @@ interface Kind {
 
 const problems = () => import('./output-problems.ts');
 
-const lacksFolder = (place: string): boolean => !isS3Address(place) && !hasSiteState(place);
+const lacksFolder = async (_: Store, { place }: Place): Promise<boolean> => !isS3Address(place) && !hasSiteState(place);
 
 async function listFiles(store: Store, { place }: Place): Promise<unknown> {
   const { openDestination } = await import('#exports/dataset/dataset.ts');
@@ -41,7 +41,7 @@ async function listFiles(store: Store, { place }: Place): Promise<unknown> {
 }
 
 const site: Kind = {
-  isGone: async (_, { place }) => lacksFolder(place),
+  isGone: lacksFolder,
   ask: async (store, output) =>
     isS3Address(output.place)
       ? listFiles(store, output)
@@ -83,8 +83,7 @@ const writeExport: Kind['write'] = async (context, { place, options }, { signal,
 };
 
 const dataset: Kind = {
-  // A server remembers its dataset before there is a folder.
-  isGone: async (_, { place, last }) => lacksFolder(place) && !!last?.count,
+  isGone: lacksFolder,
   ask: listFiles,
   write: writeExport,
 };

@@ -1,6 +1,5 @@
 // Writes the remembered outputs whose inputs have changed, or that no longer hold what was written.
 import fs from 'node:fs';
-import path from 'node:path';
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
@@ -10,7 +9,16 @@ import type { Call } from '../tasks/task.ts';
 import { internalInputs, publicInputs, stampOf } from './inputs.ts';
 import { lockOutput } from './lock.ts';
 import { outputKinds, type Written } from './output-kinds.ts';
-import { changePlace, deviceOf, digestOf, forgetPlace, isPaused, readPlaces, readSources } from './places.ts';
+import {
+  changePlace,
+  deviceOf,
+  digestOf,
+  forgetPlace,
+  isPaused,
+  mayBeDisconnected,
+  readPlaces,
+  readSources,
+} from './places.ts';
 import { type Attempt, failedWith, joinResults, pausedResult, saveResult } from './results.ts';
 
 export interface PlaceHooks {
@@ -87,9 +95,7 @@ export async function updateEachOutput(
     }));
     signal.throwIfAborted();
     if (result === null) return { ...pausedResult(output), state: 'forgotten' as const, problems: [forgotten] };
-    // The stored count tells a dataset that is gone from one that was never written, so a failure keeps it.
-    const count = result.state === 'failed' ? (output.last?.count ?? 0) : result.count;
-    const saved = { ...(await saveResult(store, output, { ...result, count })), count: result.count };
+    const saved = await saveResult(store, output, result);
     const before = earlier.find(({ id }) => id === output.id);
     return joinResults(before, result.isSame && !force ? { ...saved, state: 'unchanged' } : saved);
   });
@@ -115,16 +121,6 @@ async function withoutThoseOfSources(store: Store, problems: readonly Problem[])
 async function noteDevice(store: Store, { id, place, device: known }: Place): Promise<void> {
   const device = fs.existsSync(place) ? deviceOf(place) : undefined;
   if (device !== undefined && device !== known) await changePlace(store, id, (output) => ({ ...output, device }));
-}
-
-const isEmptyFolder = (place: string): boolean =>
-  !!fs.statSync(place, { throwIfNoEntry: false })?.isDirectory() && fs.readdirSync(place).length === 0;
-
-/** A drive that is not connected leaves nothing, or an empty folder, where it was mounted. */
-function mayBeDisconnected({ place, device }: Place): boolean {
-  if (device !== undefined) return device !== deviceOf(place);
-  const parent = path.dirname(place);
-  return path.isAbsolute(place) && (!fs.existsSync(parent) || [parent, place].some(isEmptyFolder));
 }
 
 async function forget(store: Store, output: Place): Promise<null> {

@@ -33,6 +33,16 @@ export function deviceOf(place: string): number | undefined {
   return found || path.dirname(place) === place ? found?.dev : deviceOf(path.dirname(place));
 }
 
+const isEmptyFolder = (place: string): boolean =>
+  !!fs.statSync(place, { throwIfNoEntry: false })?.isDirectory() && fs.readdirSync(place).length === 0;
+
+/** A drive that is not connected leaves nothing, or an empty folder, where it was mounted. */
+export function mayBeDisconnected({ place, device }: Place): boolean {
+  if (device !== undefined) return device !== deviceOf(place);
+  const parent = path.dirname(place);
+  return path.isAbsolute(place) && (!fs.existsSync(parent) || [parent, place].some(isEmptyFolder));
+}
+
 /** A copy must not overwrite the website of its original, and a stranger's store must not choose paths or get keys. */
 export function isPaused(store: Store, { place, home }: Place): boolean {
   const here = homeOf(store, place);
