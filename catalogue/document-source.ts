@@ -36,7 +36,7 @@ export interface SourcedRows extends DocumentRows {
   /** The name of its file, which a public view may lack. */
   readonly storedName?: string | undefined;
   /** What an output has of it. Omitted if its record is damaged. */
-  readonly entry?: EntryState & { readonly digest?: string };
+  readonly entry?: EntryState & { readonly digest?: string; readonly revision?: number };
 }
 
 /** A damaged record does not stop the update: its document is listed as failed with `store_corrupt`.
@@ -67,9 +67,10 @@ export async function rowsOf(
     record: own,
     passages,
     isDateMasked,
-    state = { items: loaded.record.items.length },
+    state: parts = { items: loaded.record.items.length },
     digest = loaded.contentHash(),
   } = isPublic ? await publicParts(publicStore, loaded.record, version, onlyCleared) : allParts(loaded.record, text);
+  const state = isPublic ? { ...parts, revision: inputs.revision } : parts;
   if (own === null) {
     // The version that counts is public, or is counted as withheld itself.
     const withheld = publicStore?.checked[inputs.id]?.successor === undefined ? 1 : 0;

@@ -11,6 +11,8 @@ import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 export interface Inputs extends Pick<DocumentState, 'id' | 'record' | 'failure' | 'damage'> {
   /** In bytes; 0 if the original is missing. */
   readonly originalSize: number;
+  /** The number of the stored inputs of its file. */
+  readonly revision: number;
   /** Omitted for the public catalogue, which follows the answers that were checked. */
   readonly answer?: PublicationAnswer | undefined;
   /** The keys of the other names of its file. The public catalogue needs none. */
@@ -43,7 +45,7 @@ export async function inventoryOf(
         attempt,
         ...(isUnsettled ? ['unsettled', damage.length, unapplied] : []),
       ]) + (checked ? viewKey(checked[id]) : '');
-    inventory.set(id, { id, originalSize, record, failure, damage, fingerprint });
+    inventory.set(id, { id, originalSize, record, failure, damage, fingerprint, revision: history.revision });
     files.set(id, fileId);
   }
   if (checked) return inventory;
@@ -103,7 +105,7 @@ async function answersOf(store: Store, files: Iterable<string>): Promise<Map<str
   return new Map(await Array.fromAsync(files, async (file) => [file, await readAnswer(store, file)] as const));
 }
 
-export async function* documentsInFiles(store: Store, ids: readonly string[]): AsyncIterable<DocumentState> {
+async function* documentsInFiles(store: Store, ids: readonly string[]): AsyncIterable<DocumentState> {
   // Iterating a Set also visits the ids that are added meanwhile.
   const related = new Set(ids);
   for (const id of related) {

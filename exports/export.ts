@@ -8,6 +8,7 @@ import { outputFault } from '#pipeline/system/system-errors.ts';
 import { isPaperKind } from '#schemas/papers.ts';
 import { openChangeFeed } from './changes/feed.ts';
 import { factDigests } from './dataset/facts.ts';
+import { readLineage } from './dataset/lasting-ids.ts';
 import { asPublicCursor, heldAt, saveCursor } from './entries/cursors.ts';
 import { type Digests, differences, digestsOf, goneItems } from './entries/digests.ts';
 import { type Entries, type Entry, readEntries } from './entries/entries.ts';
@@ -77,14 +78,20 @@ export async function exportStore(order: ExportOrder): Promise<ExportSummary> {
     const entries = await readEntries({ ...order, publicStore, onlyCleared, filter, leavesOut });
     await order.onListed?.(entries);
     const head = await openChangeFeed(store, order.onStaleFeed).head(publicStore);
-    const settings = { ...order.settings, publicStore, catalogue: entries.file };
+    const settings = {
+      ...order.settings,
+      publicStore,
+      catalogue: entries.file,
+      entries,
+      readLineage: () => readLineage({ ...order, publicStore }, entries),
+    };
     const target = selection.passages ? await format.openPassages?.(folder, settings) : undefined;
     const writer = target
       ? passageWriter(target, (shown) => readPassages(store, shown))
       : await format.open(folder, settings, store, signal);
     const placements = format.refuses?.since ? undefined : await readPlacements(entries.file, publicStore, settings);
     const linked = placements && (await linkedValues(format, entries, placements, selection));
-    const digests = (): Digests => digestsOf(entries.shown(), (id) => linked?.(id));
+    const digests = (): Digests => digestsOf(entries.shown(), ({ id }) => linked?.(id));
     const before = since === null ? null : await heldAt(store, since, head, digests());
     // A cursor begins with the name of its store's feed.
     const [feed, number] = readEarlierExport(order.out)?.cursor.split('-') ?? [];

@@ -2,7 +2,8 @@
 
 import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import type { Content } from './entries/entries.ts';
+import type { Lineage } from './dataset/lasting-ids.ts';
+import type { Content, Entries } from './entries/entries.ts';
 import type { OutFolder } from './output/out-folder.ts';
 import type { PassageDocument } from './passages/passage-document.ts';
 import type { Replacement } from './passages/replacements.ts';
@@ -70,6 +71,8 @@ export interface ExportSettings extends SiteAddress {
 export interface WriterSettings extends ExportSettings {
   /** The file of the catalogue of its audience. */
   readonly catalogue: string;
+  readonly entries: Entries;
+  readLineage(): Promise<Lineage>;
 }
 
 export interface ExportFormat {

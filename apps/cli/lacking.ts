@@ -26,12 +26,13 @@ export function failIfLacking(lacking: Lacking, settings: Settings): void {
 
 /** For an output. */
 export function failIfMissing(output: LeftOutCounts & Named, settings: Settings): void {
-  const { missing, lacking = [], unordered, unfinishedImports = [] } = output;
+  const { missing, lacking = [], unordered, unfinishedImports, rejected } = output;
   for (const one of missing.filter(({ isFailure }) => isFailure)) {
     const own = lacking.filter(({ reason }) => reason === one.reason);
     const names = settings.json ? [] : namesOf(own.map(({ id, name = '' }) => ({ id, name })));
-    if (one.reason === 'unfinished-import')
-      names.push(...unfinishedImports.slice(0, maxNames).map((path) => `  ${oneLine(path, 300)}`));
+    const paths =
+      (one.reason === 'rejected' && rejected) || (one.reason === 'unfinished-import' && unfinishedImports) || [];
+    names.push(...paths.slice(0, maxNames).map((path) => `  ${oneLine(path, 300)}`));
     if (one.reason === 'unordered' && unordered) for (const each of unordered) fail(unorderedText(each), settings);
     else fail([missingText(one), ...names].join('\n'), settings);
   }

@@ -68,7 +68,9 @@ export interface PushOptions {
   readonly reset?: boolean;
 }
 
-export interface PushReport extends LeftOutCounts, Pick<PublishReport, 'lacking' | 'unfinishedImports' | 'unordered'> {
+export interface PushReport
+  extends LeftOutCounts,
+    Pick<PublishReport, 'lacking' | 'rejected' | 'unfinishedImports' | 'unordered'> {
   readonly index: string;
   readonly public: boolean;
   /** Documents that an index of items lacks, because they have none. `passages` covers them. */

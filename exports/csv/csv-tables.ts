@@ -1,10 +1,9 @@
 // Tables into CSV files, with a data package that describes their columns.
-import type { DatabaseSync } from 'node:sqlite';
 import type { Column, ColumnType, Table } from '#catalogue/tables/column.ts';
 import type { ExportFormat } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
-import { exportedTables, type TableRow } from '../tabular/selected-tables.ts';
-import { rowsIn, tabularWriter } from '../tabular/tabular-writer.ts';
+import type { TableRow } from '../tabular/selected-tables.ts';
+import { tabularWriter, writtenTables } from '../tabular/tabular-writer.ts';
 import { type Cell, csvLine } from './csv.ts';
 
 export const csv: ExportFormat = {
@@ -18,11 +17,11 @@ export const csv: ExportFormat = {
   },
 };
 
-async function writeTable(table: Table, db: DatabaseSync, folder: OutFolder): Promise<void> {
+async function writeTable(table: Table, rows: Iterable<TableRow>, folder: OutFolder): Promise<void> {
   const columns = Object.keys(table.columns);
   const file = await folder.file(`${table.name}.csv`);
   await file.write(csvLine(columns));
-  for (const row of rowsIn(db, table)) await file.write(csvLine(columns.map((column) => cellOf(row[column] ?? null))));
+  for (const row of rows) await file.write(csvLine(columns.map((column) => cellOf(row[column] ?? null))));
   await file.close();
 }
 
@@ -46,7 +45,7 @@ function dataPackage(): object {
   return {
     profile: 'tabular-data-package',
     name: 'minutebook',
-    resources: exportedTables.map(({ name, note, columns }) => ({
+    resources: writtenTables.map(({ name, note, columns }) => ({
       profile: 'tabular-data-resource',
       name: name.replaceAll('_', '-'),
       path: `${name}.csv`,

@@ -1,17 +1,11 @@
 // Writes or updates the dataset: each meeting as JSON, the tables, and the changes. See docs/exports.md#the-dataset.
 
 import path from 'node:path';
-import type { DatabaseSync } from 'node:sqlite';
-import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { agreesWithCheck } from '#catalogue/inventory.ts';
-import { requireSnapshot } from '#catalogue/live/snapshot.ts';
-import { catalogueFileOrTemporary } from '#catalogue/location.ts';
-import { earlierVersions } from '#catalogue/versions/lists.ts';
-import { arrivalOf } from '#catalogue/versions/tables.ts';
-import type { CheckedDocument } from '#pipeline/public/protected-store.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
+import { digestsOf } from '../entries/digests.ts';
 import { readEntries } from '../entries/entries.ts';
 import type { ExportOrder, ExportSummary } from '../export.ts';
 import type { Destination } from '../output/destination.ts';
@@ -21,8 +15,9 @@ import { HiddenMeanwhile } from '../site/documents/later-edits.ts';
 import { digestOf, keyOf } from '../site/version.ts';
 import { selectTables } from '../tabular/selected-tables.ts';
 import { entryFiles } from './entries.ts';
+import { factDigests } from './facts.ts';
 import { openDatasetFolder } from './folder.ts';
-import { firstItemIds, lastingIds, repeatedAttendance } from './lasting-ids.ts';
+import { lastingIds, readLineage, repeatedAttendance } from './lasting-ids.ts';
 import { announce, changesSoFar, type DatasetState, dataPackage, incompletePackage, packageName } from './package.ts';
 import { jsonSchemaOf } from './schema.ts';
 import { tableFiles } from './tables.ts';
@@ -60,7 +55,7 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
   const isFollowed = !onlyPublic && (await order.listFromLogs?.()) !== undefined;
   const listed = await readEntries({ ...order, publicStore, onlyCleared, isFollowed, filter, leavesOut: 'copies' });
   await order.onListed?.(listed);
-  const history = publicStore?.checked ?? (await requireSnapshot(listed.file, false, historyIn));
+  const { versionsOf, firstItems } = await readLineage({ ...order, publicStore }, listed);
   const ids = listed.shown().map(({ id }) => id);
   using db = selectTables(listed.file, ids, { publicStore }, (catalogue) => {
     // Another process may have written the public catalogue, after another check.
@@ -69,13 +64,14 @@ async function write(order: DatasetOrder): Promise<ExportSummary> {
 
   const earlier = await destination.readNotes();
   const repeated = repeatedAttendance(db);
-  const lasting = lastingIds(await revisedItems(order, ids, history), repeated);
+  const lasting = lastingIds(firstItems, repeated);
+  const facts = factDigests(db, lasting);
   const entries = entryFiles({
     db,
     earlier,
     lasting,
-    versionsOf: (own) => oldestFirst(own, history),
-    viewOf: (id) => listed.all.get(id)?.digest,
+    versionsOf,
+    digests: digestsOf(listed.shown(), ({ id, version }) => [version, facts.get(id)]),
     async readText(id) {
       const entry = listed.all.get(id);
       const { content } = entry ? await listed.read(entry) : {};
@@ -127,37 +123,4 @@ function schemaFiles(): OutputFile[] {
     const bytes = Buffer.from(`${JSON.stringify(jsonSchemaOf(name), null, 2)}\n`);
     return { name: `schemas/${name}.schema.json`, key: digestOf(bytes), content: () => bytes };
   });
-}
-
-type History = Readonly<Record<string, Pick<CheckedDocument, 'arrival' | 'formerIds' | 'successor'>>>;
-
-/** What the privacy check tells a public dataset. */
-function historyIn(db: DatabaseSync): History {
-  const versions = earlierVersions(db);
-  const former = Map.groupBy(versions, ({ successor }) => successor);
-  const successors = new Map(versions.map(({ id, successor }) => [id, successor]));
-  const rows = rowsOf<{ id: string; arrival: string }>(db, `SELECT id, ${arrivalOf('d')} AS arrival FROM documents d`);
-  return Object.fromEntries(
-    rows.map(({ id, arrival }) => [
-      id,
-      { arrival, successor: successors.get(id), formerIds: former.get(id)?.map((each) => each.id) },
-    ]),
-  );
-}
-
-function oldestFirst(ids: readonly string[], history: History): string[] {
-  const order = (id: string): string => `${history[id]?.arrival ?? ''} ${id}`;
-  const all = new Set(ids.flatMap((id) => [id, ...(history[id]?.formerIds ?? [])]));
-  return [...all].sort((one, other) => (order(one) < order(other) ? -1 : 1));
-}
-
-/** Only the full catalogue has the earlier versions. The privacy check has brought it up to date. */
-async function revisedItems(
-  { store, catalogue }: DatasetOrder,
-  ids: readonly string[],
-  history: History,
-): Promise<ReadonlyMap<string, string>> {
-  const lists = ids.filter((id) => history[id]?.formerIds?.length).map((id) => oldestFirst([id], history));
-  if (lists.length === 0) return new Map();
-  return requireSnapshot(catalogueFileOrTemporary(store, catalogue ?? null), false, (db) => firstItemIds(db, lists));
 }

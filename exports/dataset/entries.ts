@@ -3,21 +3,19 @@ import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isPaperKind } from '#schemas/papers.ts';
+import type { Digests } from '../entries/digests.ts';
 import type { OutputNotes } from '../output/destination.ts';
 import type { OutputFile } from '../output/sync.ts';
 import { keyOf, siteVersion } from '../site/version.ts';
-import { type DocumentFacts, type Fields, factDigests, factReader } from './facts.ts';
-import type { LastingIds } from './lasting-ids.ts';
+import { type DocumentFacts, type Fields, factReader } from './facts.ts';
+import type { LastingIds, Lineage } from './lasting-ids.ts';
 import { datasetSchemas, datasetVersion } from './schema.ts';
 
-export interface EntrySource {
+export interface EntrySource extends Pick<Lineage, 'versionsOf'> {
   readonly db: DatabaseSync;
   readonly earlier: OutputNotes | undefined;
   readonly lasting: LastingIds;
-  /** The ids of the documents and of their earlier versions, the first to arrive first. */
-  versionsOf(ids: readonly string[]): string[];
-  /** The digest of its entry. */
-  viewOf(id: string): unknown;
+  readonly digests: Digests;
   /** Null if its audience may not see all of it. */
   readText(id: string): Promise<string | null>;
 }
@@ -26,7 +24,6 @@ interface Row {
   readonly id: string;
   readonly key: string;
   readonly kind: string;
-  readonly version: string;
 }
 
 interface Entry {
@@ -36,10 +33,10 @@ interface Entry {
   id?: string | undefined;
 }
 
-const documentsSql = `SELECT id, m.meeting_key AS key, d.kind, d.version
+const documentsSql = `SELECT id, m.meeting_key AS key, d.kind
   FROM meetings m JOIN documents d USING (id) ORDER BY m.part, id`;
 
-export function entryFiles({ db, earlier, lasting, versionsOf, viewOf, readText }: EntrySource): OutputFile[] {
+export function entryFiles({ db, earlier, lasting, versionsOf, digests, readText }: EntrySource): OutputFile[] {
   const groups = Map.groupBy(rowsOf<Row>(db, documentsSql), ({ id, key, kind }) =>
     isPaperKind(kind) ? `${id}.` : key,
   );
@@ -49,7 +46,7 @@ export function entryFiles({ db, earlier, lasting, versionsOf, viewOf, readText 
   });
   giveIds(entries, earlier);
   const idOf = new Map(entries.flatMap(({ id, rows }) => rows.map((row) => [row.id, id])));
-  const [factsOf, digests] = [factReader(db), factDigests(db, lasting)];
+  const factsOf = factReader(db);
   const links = db.prepare('SELECT meeting, item, attachment FROM paper_links WHERE paper = ? ORDER BY id');
   const meetingsOf = ({ type, rows }: Entry): Fields[] =>
     (type === 'paper' ? links.all(rows[0]?.id ?? '') : [])
@@ -75,8 +72,7 @@ export function entryFiles({ db, earlier, lasting, versionsOf, viewOf, readText 
       name,
       key: keyOf(
         siteVersion,
-        entry.rows,
-        entry.rows.map(({ id }) => [viewOf(id), digests.get(id)]),
+        entry.rows.map(({ id }) => [id, digests.get(id)]),
         lasting(JSON.stringify(meetingsOf(entry))),
       ),
       documents: entry.versions,

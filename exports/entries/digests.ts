@@ -24,11 +24,11 @@ export type Digests = ReadonlyMap<string, Held>;
 export const digestOf = (...values: readonly unknown[]): string => hash('sha256', JSON.stringify(values)).slice(0, 16);
 
 /** `linked` gives the values that the format takes from the catalogue. */
-export const digestsOf = (shown: readonly Entry[], linked: (id: string) => unknown): Digests =>
+export const digestsOf = (shown: readonly Entry[], linked: (entry: Entry) => unknown): Digests =>
   new Map(
-    shown.map(({ id, digest, kind, date, items = 0 }) => [
-      id,
-      { digest: digestOf(digest, kind, date, linked(id)), items },
+    shown.map((entry) => [
+      entry.id,
+      { digest: digestOf(entry.digest, entry.kind, entry.date, linked(entry)), items: entry.items ?? 0 },
     ]),
   );
 

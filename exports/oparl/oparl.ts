@@ -55,7 +55,7 @@ export const oparl: ExportFormat = {
         const own = meetings.get(shown.record.id) ?? [];
         const key = own[0]?.key ?? shown.record.id;
         if (joined.has(key)) return files.add(shown);
-        const [record = shown.record, ...others] = await readParts(store, settings, own);
+        const [record = shown.record, ...others] = await readParts(settings, own);
         if (own.length > 0) joined.set(key, joinedDocument(record, others, own, settings, papers));
         await files.add(shown);
         const document = documentOf(record, shown.withheldItems);

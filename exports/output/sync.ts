@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import PQueue from 'p-queue';
 import { MinutebookError } from '#pipeline/system/errors.ts';
+import { differences } from '../entries/digests.ts';
 import type { Destination, OutputNotes, SentFile } from './destination.ts';
 
 export interface OutputFile extends Pick<SentFile, 'size' | 'documents'> {
@@ -49,6 +50,8 @@ export interface FileCounts {
 /** Requests at a time. Most files are small, so waiting takes longer than sending. */
 const concurrency = 16;
 
+const keyless = '-';
+
 /** Can be killed at any point: the notes name each file before it is touched, and the next run repeats those. */
 export async function synchronise(order: SyncOrder): Promise<FileCounts> {
   const { destination, earlier, files, describe, isOwn = () => true, signal } = order;
@@ -64,10 +67,11 @@ export async function synchronise(order: SyncOrder): Promise<FileCounts> {
     const known = sent.get(name);
     return !!known && !known.isPending && sizes.has(name) && sizes.get(name) === (size ?? known.size);
   };
-  const names = new Set(files.map(({ name }) => name));
-  const deleted = [...sent.keys()].filter((name) => !names.has(name));
-  const differs = (file: OutputFile): boolean =>
-    !isIntact(file) || (!!file.key && sent.get(file.name)?.key !== file.key);
+  const wanted = new Map(files.map(({ name, key = keyless }) => [name, { digest: key }]));
+  const held = new Map(Array.from(sent, ([name, { key = keyless }]) => [name, { digest: key }]));
+  const changed = new Set(differences(held, wanted));
+  const deleted = [...changed].filter((name) => !wanted.has(name));
+  const differs = (file: OutputFile): boolean => changed.has(file.name) || !isIntact(file);
   const isNewView = earlier?.public !== describe().public || earlier.onlyCleared !== describe().onlyCleared;
   const isAnyDue = isNewView || earlier.missing !== describe().missing || deleted.length > 0 || files.some(differs);
   const isForeign = ({ name }: OutputFile): boolean => sizes.has(name) && !sent.has(name);

@@ -5,7 +5,7 @@ import type { Table } from '#catalogue/tables/column.ts';
 import type { ExportFormat } from '../format.ts';
 import { exportLimits } from '../limits.ts';
 import type { TableRow } from '../tabular/selected-tables.ts';
-import { rowsIn, tabularWriter } from '../tabular/tabular-writer.ts';
+import { tabularWriter } from '../tabular/tabular-writer.ts';
 import { elementsOf, type TypedColumn, typedValue } from './types.ts';
 
 export const parquet: ExportFormat = {
@@ -14,8 +14,8 @@ export const parquet: ExportFormat = {
   isTabular: true,
   leavesOut: 'copies',
   open: (folder, settings) =>
-    tabularWriter(folder, settings, async (table, db) =>
-      writeParquet(fileWriter(await folder.filePath(`${table.name}.parquet`)), asStored(table), rowsIn(db, table)),
+    tabularWriter(folder, settings, async (table, rows) =>
+      writeParquet(fileWriter(await folder.filePath(`${table.name}.parquet`)), asStored(table), rows),
     ),
 };
 

@@ -69,7 +69,7 @@ export async function pushChanges(order: PushOrder): Promise<PushSummary> {
   const cursor = await feed.head(publicStore, listing);
   if (order.reset) await index.drop();
   const placements = await readPlacements(entries.file, publicStore, order);
-  const digests = (): Digests => digestsOf(entries.shown(), (id) => placements.get(id)?.meeting);
+  const digests = (): Digests => digestsOf(entries.shown(), ({ id }) => placements.get(id)?.meeting);
   const now = digests();
   const state = await resumeState(store, index, { cursor, now, onlyPublic, onlyCleared });
   await order.beforeWrite?.();

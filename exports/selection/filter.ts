@@ -5,7 +5,7 @@ import { currentBodyId } from '#catalogue/current-ids.ts';
 import { type Filter, hasText, hasWords, scopesFitting } from '#catalogue/filter.ts';
 import { textOrNull } from '#catalogue/links/values.ts';
 import { namedScopes, scopeOf } from '#catalogue/organizations.ts';
-import type { Meeting } from '#schemas/record.ts';
+import type { Checked } from '#pipeline/public/protected-store.ts';
 
 export type { Filter };
 
@@ -13,32 +13,35 @@ export const everything: Filter = { body: null, from: null, to: null, language: 
 
 export const isFiltered = (filter: Filter): boolean => Object.values(filter).some((value) => value != null);
 
-interface Described {
-  readonly meeting: Pick<Meeting, 'date' | 'body' | 'organization'>;
-  readonly language: string;
-}
-
 const isBody = (name: string, typed: string, language: string): boolean =>
   hasText(name, typed) || hasWords(name, typed, language);
 
-/** Goes by what the document itself says. */
-export function matches(filter: Filter, { meeting, language: own }: Described): boolean {
-  const { body, organization, from, to, language } = filter;
-  const { date } = meeting;
-  return (
-    (body === null || isBody(meeting.body ?? '', body, own)) &&
-    (organization === undefined || hasWords(meeting.organization ?? '', organization, 'und')) &&
-    (from === null || (date !== null && date >= from)) &&
-    (to === null || (date !== null && date <= to)) &&
-    (language === null || own === language || own.startsWith(`${language}-`))
+/** Undefined for a document that is filed under no named organization. */
+type Membership = (id: string) => boolean | undefined;
+
+/** Goes by the full catalogue, which has the folders and all names. Null if no organization is filed under this name. */
+export function filedUnder(checked: Checked, organization: string): Membership | null {
+  const named = new Map(
+    Object.values(checked).flatMap(({ filing }) => {
+      const [scope, name] = [filing?.scope, filing?.bodies[0]?.organization];
+      return scope && name ? [[scope, { scope, name, isPrinted: false }] as const] : [];
+    }),
   );
+  const own = scopesFitting([...named.values()], organization);
+  if (own.length === 0) return null;
+  return (id) => {
+    const { owner, scope } = checked[id]?.filing ?? {};
+    const filed = owner ?? scope ?? '';
+    return named.has(filed) ? own.includes(filed) : undefined;
+  };
 }
 
 /** By id, whether each meeting of the catalogue matches, with the date, body and organization that linking gave it. */
-export function matchesInCatalogue(db: DatabaseSync, filter: Filter): ReadonlyMap<string, boolean> {
-  const { body, organization, ...others } = filter;
+export function matchesInCatalogue(db: DatabaseSync, filter: Filter, checked?: Checked): ReadonlyMap<string, boolean> {
+  const { body, organization, from, to, language } = filter;
   const bodies = body === null ? null : bodiesMatching(db, body);
   const scopes = organization === undefined ? null : new Set<unknown>(scopesFitting(namedScopes(db), organization));
+  const isOwn = organization === undefined ? null : checked && filedUnder(checked, organization);
   const rows = db.prepare(
     `SELECT id, m.date, d.language, coalesce(m.body_id, id) AS body, coalesce(${scopeOf(db)}, id) AS scope
       FROM meetings m JOIN documents d USING (id)`,
@@ -47,11 +50,14 @@ export function matchesInCatalogue(db: DatabaseSync, filter: Filter): ReadonlyMa
   const isJoint = new Set(joint.flatMap((row) => (bodies?.has(row.body_id) ? [row.meeting] : [])));
   return new Map(
     Array.from(rows.iterate(), (row) => {
-      const meeting = { date: textOrNull(row.date), body: null, organization: null };
-      const isNamed = (bodies?.has(row.body) !== false || isJoint.has(row.id)) && scopes?.has(row.scope) !== false;
+      const date = textOrNull(row.date);
+      const isNamed =
+        (bodies?.has(row.body) !== false || isJoint.has(row.id)) &&
+        (isOwn?.(String(row.id)) ?? scopes?.has(row.scope)) !== false;
+      const isInPeriod = (from === null || (date ?? '') >= from) && (to === null || (date !== null && date <= to));
       return [
         String(row.id),
-        isNamed && matches({ ...others, body: null }, { meeting, language: String(row.language) }),
+        isNamed && isInPeriod && (language === null || `${row.language}-`.startsWith(`${language}-`)),
       ];
     }),
   );

@@ -2,19 +2,13 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { requireSnapshot } from '#catalogue/live/snapshot.ts';
-import { readPublicView } from '#pipeline/public/view.ts';
-import type { Store } from '#pipeline/store/objects/store.ts';
-import { readVersion } from '#pipeline/store/records/repository.ts';
-import { shownAs } from '#schemas/papers.ts';
-import type { DocumentKind, MinutesRecord } from '#schemas/record.ts';
+import type { MinutesRecord } from '#schemas/record.ts';
 import type { WriterSettings } from '../format.ts';
 
 /** A document of a meeting that has extracts. */
 export interface MeetingFile {
   readonly id: string;
   readonly key: string;
-  readonly version: string;
-  readonly kind: DocumentKind;
   /** Null for an extract that only repeats the minutes. */
   readonly part: number | null;
   readonly isExtract: number;
@@ -29,7 +23,7 @@ export interface MeetingFile {
 const readFiles = (db: DatabaseSync): MeetingFile[] =>
   rowsOf(
     db,
-    `SELECT id, m.meeting_key AS key, d.version, d.kind, m.part, m.extract AS isExtract, m.extract_of AS extractOf,
+    `SELECT id, m.meeting_key AS key, m.part, m.extract AS isExtract, m.extract_of AS extractOf,
         d.withheld_items AS withheldItems, d.file_id AS file, d.name AS fileName, d.size, d.source_url AS sourceUrl
       FROM meetings m JOIN documents d USING (id)
       WHERE m.meeting_key IN (SELECT meeting_key FROM meetings WHERE extract) AND (m.extract OR m.part NOT NULL)
@@ -50,18 +44,11 @@ export async function readMeetingFiles({
 }
 
 /** The records whose items count, as the export may show them. */
-export async function readParts(
-  store: Store,
-  { publicStore }: WriterSettings,
-  files: readonly MeetingFile[],
-): Promise<MinutesRecord[]> {
-  const counted = files.filter(({ part }) => part !== null);
-  const records = await Array.fromAsync(counted, async ({ id, version, kind }) => {
-    const { record = null } = (await readVersion(store, id, version)) ?? {};
-    const shown = record && publicStore ? (await readPublicView(publicStore, record, version)).record : record;
-    return shown && shownAs(shown, kind);
-  });
-  return records.filter((record) => record !== null);
+export async function readParts({ entries }: WriterSettings, files: readonly MeetingFile[]): Promise<MinutesRecord[]> {
+  const counted = files.flatMap(({ id, part }) => (part !== null && entries.all.get(id)) || []);
+  return (await Array.fromAsync(counted, (entry) => entries.read(entry))).flatMap(
+    ({ content }) => content?.record ?? [],
+  );
 }
 
 export const withheldIn = (files: readonly MeetingFile[]): number =>

@@ -76,6 +76,8 @@ export interface PublishReport extends LeftOutCounts {
   readonly lacking?: readonly LackingDocument[] | undefined;
   /** The paths and addresses of the imports that have not ended. */
   readonly unfinishedImports?: readonly string[];
+  /** Those of the files that an import could not take in. */
+  readonly rejected?: readonly string[];
   /** Meetings that are left out until a person chooses their last version. Omitted if there are none. */
   readonly unordered?: readonly UnorderedVersions[];
   /** Published with words that may be a masked name, because nobody has decided on them. */

@@ -6,9 +6,9 @@ import type { ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { readVersion } from '#pipeline/store/records/repository.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import type { Meeting } from './documents/archive.ts';
-import type { Run } from './documents/sources.ts';
 import type { SiteFolder } from './folder/site-folder.ts';
 import { paths } from './paths.ts';
+import type { Run } from './run.ts';
 import { keyOf } from './version.ts';
 
 export interface Pdfs {
@@ -18,8 +18,6 @@ export interface Pdfs {
   readonly errors: ReadonlyMap<string, string>;
 }
 
-const pdfKey = ({ id, version, digest }: Meeting): string => keyOf('pdf', publicPdfVersion, id, version, digest);
-
 /** Rebuilding can take hours, so new PDFs also wait in the cache, for the next run if this one ends early. */
 export async function addPdfs(
   folder: SiteFolder,
@@ -28,6 +26,8 @@ export async function addPdfs(
   meetings: readonly Meeting[],
 ): Promise<Pdfs> {
   const [pages, errors] = [new Map<string, readonly number[]>(), new Map<string, string>()];
+  const pdfKey = ({ id, version, digest }: Meeting): string =>
+    keyOf('pdf', publicPdfVersion, id, version, digest, run.store.checked[id]?.answer);
   const waiting = db.prepare('SELECT pages, bytes FROM site_pdfs WHERE key = ?');
   const save = db.prepare('INSERT INTO site_pdfs VALUES (?, ?, ?)');
   const add = (meeting: Meeting, pdf: PublicPdf): void => {

@@ -7,19 +7,17 @@ import { parseFilter } from '#catalogue/filter.ts';
 import { publishedSearches } from '#catalogue/news/published.ts';
 import { readPublicEdits } from '#catalogue/protection/typed-text.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
-import { hasUnfinishedDelivery } from '#pipeline/store/records/deliveries.ts';
 import { siteAssetsFolder } from '#pipeline/system/config/installation.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isAddress, isInside } from '#pipeline/system/local-paths.ts';
 import { outputFault } from '#pipeline/system/system-errors.ts';
+import { readEntries } from '../entries/entries.ts';
 import { copiesFolder } from '../output/edited-files.ts';
 import { storeIdOf } from '../output/store-id.ts';
 import { continueSite } from './addresses/continuity.ts';
 import { addDecisionPages } from './decisions/page.ts';
 import { localCopyOf, openCache } from './documents/cache.ts';
 import { requireNothingHidden } from './documents/later-edits.ts';
-import { filedUnder } from './documents/organizations.ts';
-import { currentFiles, type Run } from './documents/sources.ts';
 import { updateCache } from './documents/update.ts';
 import { addDownloads } from './downloads.ts';
 import { addFeeds } from './feeds.ts';
@@ -37,6 +35,7 @@ import { siteOf } from './pages/site.ts';
 import { paths } from './paths.ts';
 import { addPdfs, dropWaitingPdfs } from './pdfs.ts';
 import { reportOn } from './report.ts';
+import type { Run } from './run.ts';
 import { addSearchIndex, findPagefind } from './search-index.ts';
 import { partialScript } from './search-terms.ts';
 import { parseBaseUrl, sitemaps } from './sitemap.ts';
@@ -53,8 +52,7 @@ export async function publishSite(run: Run, out: string, options: SiteOptions): 
 
 async function publish(run: Run, out: string, options: SiteOptions): Promise<PublishReport> {
   const filter = parseFilter({ ...options, to: options.until });
-  const isOwn = filter.organization === undefined ? null : filedUnder(run.store.checked, filter.organization);
-  const criteria = { filter, unreviewed: options.unreviewed === true, isOwn };
+  const unreviewed = options.unreviewed === true;
   const baseUrl = options.baseUrl === undefined ? null : parseBaseUrl(options.baseUrl);
   const ownerLinks = parseOwnerLinks(options);
   const logo = options.logo === undefined ? '' : await logoStyle(options.logo);
@@ -62,17 +60,18 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const bucket = isS3Address(out) ? await (await import('./folder/bucket.ts')).openSiteBucket(run.store, out) : null;
   if (!bucket) checkApart(out, run.store.place);
   using folder = bucket
-    ? openSiteFolder(localCopyOf(run.store, out, run.catalogue), run.signal)
+    ? openSiteFolder(localCopyOf(run.store, out, run.cacheBeside), run.signal)
     : openSiteFolder(out, run.signal, await storeIdOf(run.store));
   if (!bucket) await requireOwnSite(run.store, folder.root);
-  using db = openCache(run.store, folder.root, run.catalogue);
+  using db = openCache(run.store, folder.root, run.cacheBeside);
   const lastEdit = run.followsLogs ? run.store.lastEdit : undefined;
-  const isImporting = await hasUnfinishedDelivery(run.store);
-  const files = await currentFiles(db, run);
+  run.announce?.('entries', Object.keys(run.store.checked).length);
+  const entries = await readEntries({ ...run, publicStore: run.store, onlyCleared: !unreviewed, filter });
   const { edits, withheld } = await readPublicEdits(run.store);
-  await updateCache(db, run, files, criteria, edits);
+  await updateCache(db, run, entries, edits);
   const { archive, lastingIdOf, feeds, forward } = await continueSite(run.store, db, {
-    ...criteria,
+    filter,
+    unreviewed,
     root: folder.root,
     edits,
   });
@@ -80,7 +79,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
     await run.beforeWrite?.();
     return {
       written: false,
-      ...reportOn(db, new Map(), isImporting),
+      ...(await reportOn(db, entries)),
       files: { written: 0, unchanged: 0, deleted: 0 },
       droppedOptions: [],
     };
@@ -116,7 +115,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const given = Object.entries(options).flatMap(([name, value]) => (isGiven(name, value) ? [name] : []));
   const droppedOptions = folder.previousOptions?.filter((name) => !given.includes(name)) ?? [];
   run.announce?.('commit', archive.meetings.length);
-  await requireNothingHidden(run, files, lastEdit);
+  await requireNothingHidden(run.store, entries, lastEdit);
   await saveHistory();
   const copies = copiesFolder(run.store, 'site', folder.root);
   const editedPaths = folder.saveEdited(copies);
@@ -128,7 +127,7 @@ async function publish(run: Run, out: string, options: SiteOptions): Promise<Pub
   const texts = withheldTexts.length > 0 && { withheldTexts };
   return {
     written: true,
-    ...reportOn(db, pdfs.errors, isImporting),
+    ...(await reportOn(db, entries, pdfs.errors)),
     ...texts,
     ...edited,
     files: changes,

@@ -2,9 +2,8 @@
 
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
-import { type Absence, absences, countLeftOut, lackingAmong } from '#pipeline/public/missing.ts';
-import { isPublished } from './documents/archive.ts';
-import type { SiteState } from './documents/selection.ts';
+import { type Absence, absences } from '#pipeline/public/missing.ts';
+import type { Entries } from '../entries/entries.ts';
 import type { LeftOut, PublishReport, ReportedDocument } from './options.ts';
 
 const lapsedAdvice =
@@ -23,48 +22,46 @@ const causes: Partial<Record<Absence, Cause>> = {
   held: { reason: 'mask-unanchored' },
   unread: { reason: 'no-record' },
   failed: { reason: 'no-record' },
+  rejected: { reason: 'no-record' },
 };
 
 /** The reasons of `leftOut` are coarser than those of `missing`. */
 export const causeOf = (reason: Absence): Cause => causes[reason] ?? { reason: reason as Cause['reason'] };
 
-interface Row extends Record<'id' | 'name' | 'state', string> {
+interface Row {
+  readonly id: string;
   readonly date: string | null;
-  readonly message: string | null;
-  readonly isCopy: number;
   readonly withheld: number;
   /** Both are JSON. */
   readonly undecided: string;
   readonly garbled: string;
 }
 
-export function reportOn(
+const damage = 'Its record or its history is damaged, or so is a document that may be another version of it.';
+
+export async function reportOn(
   db: DatabaseSync,
-  pdfErrors: ReadonlyMap<string, string>,
-  isImporting: boolean,
-): Omit<PublishReport, 'written' | 'files' | 'droppedOptions'> {
-  const sql = `SELECT id, name, m.date, m.id NOT NULL AND NOT ${isPublished} AS isCopy, message, withheld, undecided, garbled, state
-    FROM site_documents LEFT JOIN meetings m USING (id) ORDER BY name, id`;
-  const rows = rowsOf<Row>(db, sql).map((row): Row & SiteState => ({
-    ...row,
-    ...JSON.parse(row.state),
-    ...(row.isCopy && { absence: 'superseded' }),
-  }));
-  const published = rows.filter(({ absence }) => !absence);
-  const reported = ({ id, name, message }: Row): ReportedDocument => {
-    const error = message ?? pdfErrors.get(id);
-    return { id, name, ...(error !== undefined && { message: error }) };
-  };
-  const unchecked = published.flatMap(({ id, name, uncheckedPages: pages }) => (pages ? { id, name, pages } : []));
-  const [counts, lacking] = [countLeftOut(rows, isImporting), lackingAmong(rows)];
+  entries: Entries,
+  pdfErrors: ReadonlyMap<string, string> = new Map(),
+): Promise<Omit<PublishReport, 'written' | 'files' | 'droppedOptions'>> {
+  const { onlyCleared, uncleared = 0, undecided: _, ...counts } = entries.summary();
+  const files = await entries.fileNames();
+  const reported = (id: string): ReportedDocument => ({ id, name: files.get(id)?.name ?? id });
+  const byName = <One extends ReportedDocument>(list: One[]): One[] =>
+    list.sort((one, other) => (one.name < other.name ? -1 : Number(one.name > other.name)));
+  const sql = 'SELECT id, date, withheld, undecided, garbled FROM site_documents JOIN meetings USING (id) ORDER BY id';
+  const published = rowsOf<Row>(db, sql).filter(({ id }) => !entries.all.get(id)?.absence);
+  const unchecked = entries
+    .shown()
+    .flatMap(({ id, uncheckedPages: pages }) => (pages ? { ...reported(id), pages } : []));
   return {
     published: published.length,
-    unreviewed: published.filter(({ isUncleared }) => isUncleared).length,
+    unreviewed: onlyCleared ? 0 : uncleared,
     withheld: published.reduce((sum, { withheld }) => sum + withheld, 0),
     ...counts,
-    ...(lacking.length > 0 && { lacking }),
-    leftOut: counts.missing.flatMap(({ reason, documents: count }) => {
-      const own = rows.filter(({ absence }) => absence === reason);
+    leftOut: counts.missing.flatMap(({ reason }) => {
+      const own = [...entries.all.values()].filter(({ absence }) => absence === reason);
+      const count = own.length;
       const lacksApproval = ['unanswered', 'not-cleared', 'needs-approval'].includes(reason);
       const lapsed = lacksApproval ? own.filter(({ hasLapsed }) => hasLapsed).length : 0;
       const advice = [
@@ -73,15 +70,21 @@ export function reportOn(
         lapsed > 0 && `The approval of ${lapsed} has lapsed, because words have changed.`,
       ];
       const text = lapsed === count ? lapsedAdvice : advice.filter(Boolean).join(' ');
-      return count > 0 ? { ...causeOf(reason), advice: text, count, documents: own.map(reported) } : [];
+      const documents = own.map(({ id }) => ({
+        ...reported(id),
+        ...(reason === 'damaged' && { message: files.get(id)?.damage ?? damage }),
+      }));
+      return count > 0 ? { ...causeOf(reason), advice: text, count, documents: byName(documents) } : [];
     }),
-    undecided: published.flatMap(({ id, name, date, undecided }) =>
-      undecided === '[]' ? [] : { id, name, date, matches: JSON.parse(undecided) },
+    undecided: byName(
+      published.flatMap(({ id, date, undecided }) =>
+        undecided === '[]' ? [] : { ...reported(id), date, matches: JSON.parse(undecided) },
+      ),
     ),
-    garbled: published.flatMap(({ id, name, garbled }) =>
-      garbled === '[]' ? [] : { id, name, pages: JSON.parse(garbled) },
+    garbled: byName(
+      published.flatMap(({ id, garbled }) => (garbled === '[]' ? [] : { ...reported(id), pages: JSON.parse(garbled) })),
     ),
-    ...(unchecked.length > 0 && { unchecked }),
-    withoutPdf: published.filter(({ id }) => pdfErrors.has(id)).map(reported),
+    ...(unchecked.length > 0 && { unchecked: byName(unchecked) }),
+    withoutPdf: byName(Array.from(pdfErrors, ([id, message]) => ({ ...reported(id), message }))),
   };
 }

@@ -1,15 +1,24 @@
 // Collects the ids of an export's documents, and then writes the catalogue's rows for them, table by table.
-import type { DatabaseSync } from 'node:sqlite';
-import type { Table } from '#catalogue/tables/column.ts';
+import { requireSnapshot } from '#catalogue/live/snapshot.ts';
+import { column, type Table } from '#catalogue/tables/column.ts';
 import { meetings } from '#catalogue/tables/meetings.ts';
 import { isHeld } from '#catalogue/tables/views.ts';
+import { datasetIds } from '../dataset/lasting-ids.ts';
 import type { ExportWriter, WriterSettings } from '../format.ts';
 import type { OutFolder } from '../output/out-folder.ts';
 import { openRemovals } from '../output/removals.ts';
 import { exportedTables, selectTables, type TableRow } from './selected-tables.ts';
 
+const lastingId = column('text', 'the id that it has in the dataset, which a revision of the minutes keeps');
+
+const hasLastingId = ({ name }: Table): boolean => ['meetings', 'items', 'decisions', 'votes'].includes(name);
+
+export const writtenTables: readonly Table[] = exportedTables.map((table) =>
+  hasLastingId(table) ? { ...table, columns: { ...table.columns, lasting_id: lastingId } } : table,
+);
+
 /** Writes one table to a file of the folder. */
-export type TableFile = (table: Table, db: DatabaseSync, folder: OutFolder) => Promise<void>;
+export type TableFile = (table: Table, rows: Iterable<TableRow>, folder: OutFolder) => Promise<void>;
 
 export async function tabularWriter(
   folder: OutFolder,
@@ -23,16 +32,19 @@ export async function tabularWriter(
     remove: removals.add,
     async finish() {
       using db = selectTables(settings.catalogue, ids, settings);
-      for (const table of exportedTables) await writeTable(table, db, folder);
+      const lineage = await settings.readLineage();
+      const lasting = await requireSnapshot(settings.catalogue, !!settings.publicStore, (all) =>
+        datasetIds(all, lineage),
+      );
+      db.function('lasting', (id) => lasting(String(id)));
+      for (const table of writtenTables) await writeTable(table, db.prepare(rowsSql(table)).iterate(), folder);
       await removals.finish();
     },
   };
 }
 
-/** The FROM and WHERE clauses. In the catalogue, a paper has a row in `meetings` only to own its text. */
-const exportedRows = ({ name }: Table): string =>
-  `FROM ${name} ${name === meetings.name ? `WHERE id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')})` : ''}`;
-
-/** One row at a time. */
-export const rowsIn = (db: DatabaseSync, table: Table): Iterable<TableRow> =>
-  db.prepare(`SELECT * ${exportedRows(table)} ORDER BY rowid`).iterate();
+/** In the catalogue, a paper has a row in `meetings` only to own its text. */
+const rowsSql = (
+  table: Table,
+): string => `SELECT *${hasLastingId(table) ? ', lasting(id) AS lasting_id' : ''} FROM ${table.name}
+  ${table.name === meetings.name ? `WHERE id IN (SELECT d.id FROM documents d WHERE ${isHeld('d')})` : ''} ORDER BY rowid`;

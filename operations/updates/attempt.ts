@@ -51,7 +51,7 @@ const lostPage: Fault = { code: 'partial', message: 'A page could not be read.',
 /** These may pass without a change to the file, so it is tried again. */
 const passingCodes = ['bad_args', 'conflict', 'store_corrupt'];
 
-const isUnread = (file: Skipped): boolean => isUnreadWordFile(file) || file.reason === 'cannot be opened';
+export const isUnread = (file: Skipped): boolean => isUnreadWordFile(file) || file.reason === 'cannot be opened';
 
 export function attemptOf(place: Place, run: CompletedRun, listed: Listed): Attempt {
   const { isOwn } = listed;

@@ -10,7 +10,7 @@ import { siteVersion } from '#exports/site/version.ts';
 import type { Checked, ProtectedStore } from '#pipeline/public/protected-store.ts';
 import { readAnswers } from '#pipeline/store/edits/publication-answers.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { hasUnfinishedDelivery } from '#pipeline/store/records/deliveries.ts';
+import { intakeGaps } from '#pipeline/store/records/deliveries.ts';
 import { listDocuments } from '#pipeline/store/records/repository.ts';
 import type { Place } from '#schemas/updates.ts';
 import { digestOf } from './places.ts';
@@ -24,7 +24,7 @@ export function stampOf({ options, logo }: Pick<Place, 'options' | 'logo'>, inpu
 /** The check lists each document with its record, its answer and its links, which decide its public document. */
 export async function publicInputs(store: ProtectedStore): Promise<string> {
   const documents = Object.entries(store.checked).sort(([one], [other]) => (one < other ? -1 : 1));
-  return digestOf(documents, await typedInputs(store), await hasUnfinishedDelivery(store));
+  return digestOf(documents, await typedInputs(store), await intakeGaps(store));
 }
 
 /** Changes if an output that was made after the `earlier` check may show what is hidden now. A new document does not count. */
@@ -49,10 +49,5 @@ export async function internalInputs(store: Store, listing?: Listing): Promise<s
     await Array.fromAsync(listDocuments(store), ({ id, record, failure }) => (record ?? failure)?.key ?? id),
     [...(await readAnswers(store))],
   ];
-  return digestOf(
-    documents,
-    await readEdits(store),
-    choicesIn(await readVersions(store)),
-    await hasUnfinishedDelivery(store),
-  );
+  return digestOf(documents, await readEdits(store), choicesIn(await readVersions(store)), await intakeGaps(store));
 }

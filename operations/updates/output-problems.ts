@@ -32,7 +32,8 @@ const isListed = (reason: Absence): boolean => ['held', 'unchecked', 'unordered'
 
 export function problemsOfEntries(summary: EntriesSummary & Named): Problem[] {
   const { missing, lacking = [], undecided: ids = [], unfinishedImports } = summary;
-  const failures = missing.filter(({ isFailure, reason }) => isFailure && !isListed(reason));
+  // The import of a rejected file has reported it.
+  const failures = missing.filter(({ isFailure, reason }) => isFailure && !isListed(reason) && reason !== 'rejected');
   return [
     ...Array.from(
       Map.groupBy(failures, ({ reason }) => alarms[reason] ?? reason),

@@ -9,13 +9,14 @@ import { isUnreadWordFile, type Source } from '#pipeline/readers/formats/source.
 import { keys } from '#pipeline/store/objects/keys.ts';
 import { isS3Address } from '#pipeline/store/objects/s3/address.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
+import { noteRejected } from '#pipeline/store/records/deliveries.ts';
 import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { Place, PlaceResult } from '#schemas/updates.ts';
 import type { CompletedRun } from '../runs/run.ts';
-import { attemptOf } from './attempt.ts';
+import { attemptOf, isUnread } from './attempt.ts';
 import { digestOf, readPlaces, rememberPlace, requireNoSiteAt } from './places.ts';
 import { saveResult } from './results.ts';
-import { type ImportOptions, isFrom, sourcesIn } from './sources.ts';
+import { type ImportOptions, isFrom, placeOf, sourcesIn } from './sources.ts';
 import { type Stamp, stampOf, stillCopying } from './stamps.ts';
 import { weekStamp } from './weekly.ts';
 
@@ -122,6 +123,7 @@ export class SourceTracker implements AsyncDisposable {
     const { paths } = this.#options;
     // The user may have stopped it because the folder or the answer was wrong.
     if (signal.aborted && !this.#repeated) return [];
+    if (run.stop === null && !signal.aborted && paths.length > 0) await this.#noteRejected(run);
     // A log of nothing but unchanged downloads would be added, and parsed, at every update.
     const isKnown = (outcome: Outcome): boolean =>
       outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status);
@@ -153,6 +155,17 @@ export class SourceTracker implements AsyncDisposable {
         return saveResult(store, place, attemptOf(place, run, { ...listed, isOwn, forModel }));
       },
     );
+  }
+
+  /** Outputs say that they lack these files. */
+  #noteRejected({ outcomes, report }: CompletedRun): Promise<void> {
+    const refused = outcomes.filter(({ id, status }) => id === null && status === 'failed').map(({ source }) => source);
+    return noteRejected(this.#store, {
+      paths: this.#options.paths.map(placeOf),
+      taken: outcomes.flatMap(({ id, source }) => (id ? placeOf(source.path) : [])),
+      rejected: [...refused, ...report.skipped.filter(isUnread)].map(({ path }) => placeOf(path)),
+      unchanged: [...this.unchanged, ...Array.from(this.#copying, ({ path }) => path)].map(placeOf),
+    });
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -1,12 +1,13 @@
 // Gives what every public output has of one record: its public document, or else why it is absent.
 import { correctionLog } from '#extractors/annotators/corrections/log.ts';
+import { uncheckedPages } from '#extractors/privacy/closures/unchecked.ts';
 import { isAttachmentHold } from '#pipeline/stages/edits/added-corrections.ts';
 import { readInputs } from '#pipeline/store/edits/repository.ts';
 import type { MinutesRecord } from '#schemas/record.ts';
 import { type PublicDocument, publicDocumentOf } from './document.ts';
 import type { Absence, EntryState } from './missing.ts';
 import type { ProtectedStore } from './protected-store.ts';
-import { readPublicView, type StoredView } from './view.ts';
+import { readPublicView, type StoredView, sourceOf } from './view.ts';
 
 export interface PublicEntry {
   readonly state: EntryState;
@@ -23,7 +24,11 @@ export async function readPublicEntry(
 ): Promise<PublicEntry> {
   const view = await readPublicView(store, record, version, { onlyCleared });
   const document = publicDocumentOf(record, view, view.fullText());
-  const own = { items: record.items.length, isUncleared: view.uncleared };
+  const own = {
+    items: record.items.length,
+    isUncleared: view.uncleared,
+    hasLapsed: record.review?.clearance === 'lapsed',
+  };
   if (document === null) {
     const absence = await absenceOf(store, record, view);
     return {
@@ -39,12 +44,14 @@ export async function readPublicEntry(
   const empty = record.items.filter(
     ({ id, sections }) => shown.has(id) && !parents.has(id) && !sections.some(({ text }) => text),
   );
+  const unchecked = uncheckedPages(sourceOf(view, record));
   const state = {
     ...own,
     restrictedItems: empty.filter((item) => item.public === false).length,
     withheldItems: record.items.length - document.record.items.length,
-    uncheckedItems: view.withheld.filter(({ type, uncheckedPages }) => type === 'item' && uncheckedPages).length,
     isAlreadyPublic: view.withoutWording !== undefined,
+    uncheckedItems: view.withheld.filter(({ type, uncheckedPages: own }) => type === 'item' && own).length,
+    ...(unchecked.length > 0 && { uncheckedPages: unchecked }),
     hidesNames: view.hidesNames,
     isUndecided: view.hasUndecidedMatches,
   };
@@ -54,8 +61,8 @@ export async function readPublicEntry(
 async function absenceOf(store: ProtectedStore, record: MinutesRecord, view: StoredView): Promise<Absence> {
   if (view.absence === 'superseded' && store.checked[record.id]?.isUnordered) return 'unordered';
   if (view.absence) return view.absence;
-  const [{ reason, uncheckedPages } = {}] = view.withheld;
-  if (reason !== 'mask-unanchored') return uncheckedPages ? 'unchecked' : 'closed';
+  const [{ reason, uncheckedPages: pages } = {}] = view.withheld;
+  if (reason !== 'mask-unanchored') return pages ? 'unchecked' : 'closed';
   const log = correctionLog(await readInputs(store, record.file.sha256));
   const lost = log.filter(({ number }) => record.review?.lostMasks?.includes(number));
   return lost.some(isAttachmentHold) ? 'listed-closed' : 'held';

@@ -1,5 +1,6 @@
 // The one list of what an output lacks. It gives the messages, the exit codes and the counts in the output's own files.
 // See docs/exports.md#what-an-output-lacks.
+import type { IntakeGaps } from '#pipeline/store/records/deliveries.ts';
 import type { Checked } from './protected-store.ts';
 
 const approve = 'with `minutebook corrections clear ID` or in `minutebook review`';
@@ -44,6 +45,11 @@ export const absences = {
     isFailure: true,
     advice: 'It could not be read. See `minutebook failures`, and replace it or run `minutebook remove ID`.',
   },
+  rejected: {
+    isFailure: true,
+    advice:
+      'The import could not take it in. Replace or delete it and import again, or give it up with `minutebook sources dismiss PATH`.',
+  },
   damaged: {
     isFailure: true,
     advice: 'Its record, its history or another version of it is damaged. Run `minutebook verify`.',
@@ -79,6 +85,10 @@ export interface EntryState {
   readonly isAlreadyPublic?: boolean;
   /** A mask has taken its file's name, or a web address. */
   readonly hidesNames?: boolean | undefined;
+  /** It was approved, but its words have changed. */
+  readonly hasLapsed?: boolean | undefined;
+  /** Of a document that is shown: the items on these pages are not. */
+  readonly uncheckedPages?: readonly number[] | undefined;
   /** It shows words that may be a masked name. */
   readonly isUndecided?: boolean | undefined;
 }
@@ -102,7 +112,7 @@ export interface LackingDocument {
 
 /** Each number is omitted if it is 0. */
 export interface LeftOutCounts {
-  /** All that the output lacks. With the documents that it has, that is the whole store. */
+  /** All that the output lacks. With the documents that it has, that is the whole store and the `rejected` files. */
   readonly missing: readonly Missing[];
   /** Items that the public does not get, including those of documents that are left out as a whole. */
   readonly leftOutItems?: number;
@@ -120,8 +130,7 @@ export interface LeftOutCounts {
   readonly hiddenNames?: number;
 }
 
-/** `isImporting` says that the store has an unfinished import. */
-export function countLeftOut(entries: readonly EntryState[], isImporting: boolean): LeftOutCounts {
+export function countLeftOut(entries: readonly EntryState[], { isImporting, rejected }: IntakeGaps): LeftOutCounts {
   const byReason = Map.groupBy(entries, ({ absence }) => absence);
   const sum = (
     field: 'items' | 'withheldItems' | 'uncheckedItems' | 'restrictedItems',
@@ -139,7 +148,7 @@ export function countLeftOut(entries: readonly EntryState[], isImporting: boolea
   const missing = reasons
     .map((reason) => ({
       reason,
-      documents: count(reason),
+      documents: reason === 'rejected' ? rejected : count(reason),
       items: ofShown[reason] ?? 0,
       isFailure: absences[reason].isFailure,
     }))

@@ -80,9 +80,11 @@ it('has every user of the boundary in the list of ways out', () => {
       ));
   const showNoText = [
     'apps/server/routes/session.ts',
-    // It only keeps ids and times.
+    // They only keep ids and times.
+    'exports/dataset/lasting-ids.ts',
     'exports/site/addresses/feed-history.ts',
-    // It only tells whose a document is.
+    // They only tell whose a document is.
+    'exports/selection/filter.ts',
     'exports/site/documents/organizations.ts',
     'operations/archive/context.ts',
     'operations/archive/live.ts',

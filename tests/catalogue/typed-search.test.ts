@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { parseFilter } from '#catalogue/filter.ts';
 import { catalogueFileOf } from '#catalogue/location.ts';
 import { search } from '#catalogue/search/search.ts';
-import { matches } from '#exports/selection/filter.ts';
+import { matchesInCatalogue } from '#exports/selection/filter.ts';
 import { catalogueOf, reading, testFolder } from './archive.ts';
 import { inventedRecord, item, storeOf } from './invented.ts';
 
@@ -84,7 +84,10 @@ describe('filters', () => {
           reading(file, (db) => search(db, 'skolen', filter, 1).total),
           JSON.stringify(filter),
         ).toBe(total);
-        expect(matches(parseFilter(filter), record), JSON.stringify(filter)).toBe(total === 1);
+        expect(
+          reading(file, (db) => matchesInCatalogue(db, parseFilter(filter)).get(record.id)),
+          JSON.stringify(filter),
+        ).toBe(total === 1);
       }
   });
 

@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { zipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { changePlace, readPlaces } from '#operations/updates/places.ts';
 import { openStore } from '#pipeline/store/objects/address.ts';
@@ -194,3 +195,57 @@ it('fails an update for a failed file that no source reports', async () => {
   for (const given of ['in', 'single.pdf']) await run('import', given);
   expect(await update()).toMatchObject({ code: 8, outputs: [{ problems: [{ code: 'failed', path: 'single.pdf' }] }] });
 });
+
+it('lacks a rejected file until it is replaced, deleted or dismissed', async () => {
+  const { root, at, must, run, save, update, exported, text } = await office('--already-public');
+  const names = ['box.zip', 'crate.zip', 'case.zip'];
+  for (const name of names) fs.writeFileSync(at('in', name), 'PK\u0003\u0004 cut short');
+  await run('import', 'in');
+  const lacked = async () =>
+    (await exported('json', '--out', 'data')).rejected?.map((file: string) => path.basename(file));
+  const missing = [{ reason: 'rejected', documents: 3, items: 0, isFailure: true }];
+  expect(await exported('json', '--out', 'data')).toMatchObject({ code: 8, documents: 2, missing });
+  expect(JSON.parse(fs.readFileSync(at('data/datapackage.json'), 'utf8')).minutebook).toMatchObject({ missing });
+  const site = await run('publish', '--no-pdf', '--out', 'site');
+  expect([site.code, site.stderr]).toEqual([
+    8,
+    expect.stringContaining(path.join(fs.realpathSync(root), 'in', 'box.zip')),
+  ]);
+  expect(text('data') + text('site')).not.toContain('crate');
+
+  await save('december.pdf', meetings.december);
+  fs.writeFileSync(at('in/case.zip'), zipSync({ 'december.pdf': fs.readFileSync(at('december.pdf')) }));
+  fs.rmSync(at('in/crate.zip'));
+  await update();
+  expect(await lacked()).toEqual(['box.zip']);
+  await must('sources', 'dismiss', 'in/box.zip');
+  await run('import', 'in');
+  expect(await exported('json', '--out', 'data')).toMatchObject({ code: 0, documents: 3, missing: [] });
+});
+
+it('does not write a dataset that no update has touched to the path of a disconnected drive', async () => {
+  const { at, store, update, exported } = await office('--already-public');
+  await exported('json', '--out', 'drive/data');
+  const dataset = (await readPlaces(await store())).places.find(({ kind }) => kind === 'dataset');
+  await changePlace(await store(), dataset?.id ?? '', (place) => ({ ...place, device: (place.device ?? 0) + 1 }));
+  fs.renameSync(at('drive'), at('away'));
+  expect([await update(), fs.existsSync(at('drive'))]).toMatchObject([{ outputs: [{ state: 'failed' }] }, false]);
+});
+
+it.each([['in'], ['--all']])(
+  'keeps a revised meeting public after `publication %s`, and says what changed',
+  async (files) => {
+    const { must, save, exported, text } = await office();
+    expect(await must('publication', files, '--by-wording')).toContain('New files are public by their wording.');
+    await exported('json', '--out', 'data');
+    await save('in/january.pdf', { ...meetings.january, remark: 'The clerk has written about the weir.' });
+    await must('update');
+    expect(text('data/meetings')).toContain('weir');
+    await must('masks', 'add', 'Ivo Marsh');
+    expect(await must('update')).toContain('No minutes are new, but 1 output was brought up to date.');
+    expect(await must('update')).toContain('Nothing is new.');
+    expect(await must('publication', files, '--undo')).toContain(
+      'Nobody has said whether the public may see new files.',
+    );
+  },
+);

@@ -61,7 +61,7 @@ describe('tables', async () => {
   const csv = await exported(store, 'csv');
 
   it.each(own)('of $name read by DuckDB from Parquet have the values of the records', async (table) => {
-    const left = [...linked(table), 'record_sha256'];
+    const left = [...linked(table), 'record_sha256', 'lasting_id'];
     const flags = Object.entries(table.columns).flatMap(([name, { type }]) => (type === 'flag' ? [name] : []));
     const rows = await parquetRows(path.join(parquet.folder, `${table.name}.parquet`));
     const asStored = rows.map((row) =>
@@ -122,14 +122,15 @@ describe('tables', async () => {
     expect(await parquetRows(path.join(empty.folder, 'items.parquet'))).toEqual([]);
   });
 
-  it('have of a record that contradicts itself the document, and of others all', async () => {
+  it('count a record that contradicts itself as missing, and have all of the others', async () => {
     const twice = inventedRecord('twice', { items: [item('i1', 'One'), item('i1', 'The same id')], issues: [] });
-    const { folder } = await exported(
+    const { folder, summary } = await exported(
       await storeOf([{ ...twice, attendanceChanges: [] }, inventedRecord('sound')]),
       'parquet',
     );
     const documents = await parquetRows(path.join(folder, 'documents.parquet'));
-    expect(documents.map(({ status }) => status).sort()).toEqual(['failed', 'partly-read']);
+    expect(documents.map(({ status }) => status).sort()).toEqual(['partly-read']);
+    expect(summary.missing).toEqual([{ reason: 'damaged', documents: 1, items: 0, isFailure: true }]);
     expect(await parquetRows(path.join(folder, 'items.parquet'))).toHaveLength(3);
   });
 

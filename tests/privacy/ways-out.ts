@@ -95,7 +95,7 @@ export const waysOut: readonly WayOut[] = [
   { name: 'dataset', files: ['exports/dataset/dataset.ts'], ask: textOfDataset },
   {
     name: 'OParl with its files',
-    files: ['exports/selection/meetings.ts'],
+    files: [],
     // It has the decisions, but not the other text of an item.
     isPartial: true,
     async ask({ cli, folder }) {
@@ -109,9 +109,8 @@ export const waysOut: readonly WayOut[] = [
       'operations/tasks/output/publish.ts',
       'exports/site/addresses/continuity.ts',
       'exports/site/addresses/disclosure.ts',
-      'exports/site/documents/selection.ts',
-      'exports/site/documents/sources.ts',
-      'exports/site/documents/update.ts',
+      'exports/site/documents/later-edits.ts',
+      'exports/site/run.ts',
       'exports/site/pdfs.ts',
     ],
     async ask({ library, folder }) {

@@ -54,7 +54,7 @@ const weekdayReach = 24;
 /** Characters on either side of a mask in which the rest of a date may lie. */
 const dateReach = 32;
 
-export interface DateEvidence {
+interface DateEvidence {
   /** Equal for the files whose names follow one pattern. */
   readonly series: string;
   /** It orders the series, and is not public. */
@@ -83,7 +83,7 @@ export function dateEvidenceWriter(db: DatabaseSync): (record: MinutesRecord, co
   };
 }
 
-export function dateEvidenceOf(record: MinutesRecord, context: Context): DateEvidence | null {
+function dateEvidenceOf(record: MinutesRecord, context: Context): DateEvidence | null {
   const { file, language, meeting, documentKind } = record;
   // The meetings of a volume are dated together, when it is split.
   if (file.part || documentKind === 'other') return null;

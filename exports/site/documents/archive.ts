@@ -8,7 +8,7 @@ import { isPaperKind } from '#schemas/papers.ts';
 import type { ApprovalStatus, DocumentKind } from '#schemas/record.ts';
 import { bodyKey, organizationKey, undated } from '../paths.ts';
 import { keyOf } from '../version.ts';
-import type { Content } from './selection.ts';
+import type { Content } from './content.ts';
 
 /** Meetings of no known body share one without an id or a name. */
 export interface Body {
@@ -106,7 +106,7 @@ export function readArchive(db: DatabaseSync, kept: KeptNames = new Map()): Arch
   );
   const rows = db
     .prepare(
-      `SELECT id, s.file, s.version, s.digest, s.size, s.reviewed, m.body_id, m.date, d.language, d.kind, d.approval,
+      `SELECT id, d.file_id AS file, s.version, s.digest, s.size, s.reviewed, m.body_id, m.date, d.language, d.kind, d.approval,
         d.withheld_items, iif(m.part NOT NULL, m.meeting_key, id) AS page, m.extract, m.extract_of, ${hasPage} AS has_page
       FROM meetings m JOIN documents d USING (id) JOIN site_documents s USING (id)
       WHERE ${isPublished}

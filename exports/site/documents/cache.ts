@@ -7,18 +7,13 @@ import { catalogueFileOf, catalogueFileOrTemporary } from '#catalogue/location.t
 import { addIndices, defineTables } from '#catalogue/table-creation.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { digestOf, siteVersion } from '../version.ts';
-import { dateDefinitions } from './dates.ts';
 
 /** Memory of SQLite. */
 const cacheKibibytes = 32 * 1024;
 
 const definitions = `
-  CREATE TABLE site_listing (id TEXT PRIMARY KEY, checked TEXT NOT NULL, file TEXT NOT NULL) STRICT;
-  CREATE TABLE site_files (id TEXT PRIMARY KEY, fingerprint TEXT NOT NULL, address TEXT) STRICT;
-  CREATE TABLE site_documents (id TEXT PRIMARY KEY, file TEXT NOT NULL REFERENCES site_files(id) ON DELETE CASCADE,
-    name TEXT NOT NULL, state TEXT NOT NULL, message TEXT, version TEXT, reviewed INTEGER,
-    withheld INTEGER, digest TEXT, size INTEGER, undecided TEXT, garbled TEXT) STRICT;
-  CREATE INDEX site_documents_file ON site_documents(file);
+  CREATE TABLE site_documents (id TEXT PRIMARY KEY REFERENCES documents(id) ON DELETE CASCADE, entry TEXT NOT NULL,
+    version TEXT, reviewed INTEGER, withheld INTEGER, digest TEXT, size INTEGER, undecided TEXT, garbled TEXT) STRICT;
   CREATE TABLE site_contents (id TEXT PRIMARY KEY REFERENCES site_documents(id) ON DELETE CASCADE, content BLOB NOT NULL) STRICT;
   CREATE TABLE site_pdfs (key TEXT PRIMARY KEY, pages TEXT NOT NULL, bytes BLOB NOT NULL) STRICT`;
 
@@ -42,7 +37,6 @@ export function openCache(store: Store, siteRoot: string, catalogue: string | nu
   defineTables(db, true);
   addIndices(db);
   db.exec(definitions);
-  db.exec(dateDefinitions);
   db.prepare("UPDATE catalogue_info SET value = ? WHERE key = 'version'").run(siteVersion);
   db.exec('COMMIT');
   return db;

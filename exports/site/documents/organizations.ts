@@ -1,26 +1,6 @@
-// Tells which documents belong to an organization, as the full catalogue has filed them.
-
-import { scopesFitting } from '#catalogue/filter.ts';
+// Tells which organization a paper belongs to, as the full catalogue has filed it.
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import { type Archive, isOfMeeting } from './archive.ts';
-import type { Membership } from './selection.ts';
-
-/** Null if no organization is filed under this name. */
-export function filedUnder(checked: Checked, organization: string): Membership | null {
-  const named = new Map(
-    Object.values(checked).flatMap(({ filing }) => {
-      const [scope, name] = [filing?.scope, filing?.bodies[0]?.organization];
-      return scope && name ? [[scope, { scope, name, isPrinted: false }] as const] : [];
-    }),
-  );
-  const own = scopesFitting([...named.values()], organization);
-  if (own.length === 0) return null;
-  return (id) => {
-    const { owner, scope } = checked[id]?.filing ?? {};
-    const filed = owner ?? scope ?? '';
-    return named.has(filed) ? own.includes(filed) : undefined;
-  };
-}
 
 /** On a site of several organizations, gives each paper without a body the one that it is filed under. */
 export function withOwnersOfPapers(archive: Archive, checked: Checked): Archive {

@@ -3,8 +3,8 @@ import path from 'node:path';
 import type { Store } from '#pipeline/store/objects/store.ts';
 import { openBucket } from '../../output/bucket.ts';
 import { type FileCounts, synchronise } from '../../output/sync.ts';
-import type { Run } from '../documents/sources.ts';
 import { isSitePath, paths } from '../paths.ts';
+import type { Run } from '../run.ts';
 import { writtenFiles } from './site-folder.ts';
 
 interface SiteBucket {

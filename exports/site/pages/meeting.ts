@@ -6,7 +6,7 @@ import { isCertainAttendance } from '#catalogue/tables/views.ts';
 import { transcribedBy } from '#pipeline/readers/formats/transcriptions/machine-label.ts';
 import type { Item, MinutesRecord } from '#schemas/record.ts';
 import { bodyNamesOf, isOfMeeting, type Meeting } from '../documents/archive.ts';
-import type { Content } from '../documents/selection.ts';
+import type { Content } from '../documents/content.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
 import { ownAnchors, paths } from '../paths.ts';
 import { shortTitle, withoutGuesses } from '../statements.ts';

@@ -1,14 +1,14 @@
 // The timeline and the feed of each published search.
 import type { Filter } from '#catalogue/filter.ts';
 import type { FollowedSearch } from '#catalogue/news/schema.ts';
-import { filedUnder } from '../documents/organizations.ts';
-import type { Run } from '../documents/sources.ts';
+import { filedUnder } from '#exports/selection/filter.ts';
 import { feedFile, feedId, updatedAt } from '../feeds.ts';
 import { html } from '../pages/html.ts';
 import { listPages } from '../pages/layout.ts';
 import { stepRenderer } from '../pages/matter.ts';
 import type { Site } from '../pages/site.ts';
 import { paths } from '../paths.ts';
+import type { Run } from '../run.ts';
 import { keyOf } from '../version.ts';
 import { completeIndex, itemsFound } from './hits.ts';
 

@@ -10,10 +10,10 @@ import { unknownAddress } from '#exports/oparl/addresses.ts';
 import { datasetNotes, filesBelow } from '#exports/output/earlier-export.ts';
 import { editedText } from '#exports/output/edited-files.ts';
 import { everything } from '#exports/selection/filter.ts';
-import type { Run } from '#exports/site/documents/sources.ts';
 import { siteFiles } from '#exports/site/folder/site-folder.ts';
 import { publishSite } from '#exports/site/publish.ts';
 import { causeOf } from '#exports/site/report.ts';
+import type { Run } from '#exports/site/run.ts';
 import { absences, type LeftOutCounts } from '#pipeline/public/missing.ts';
 import type { Checked } from '#pipeline/public/protected-store.ts';
 import { openStore } from '#pipeline/store/objects/address.ts';
@@ -94,7 +94,7 @@ async function buildExport(
 }
 
 async function build(order: Order, { signal, emit }: CallContext<BuildStatus['progress']>): Promise<Report> {
-  const { request, address, jobs, out, temporary, remembered } = order;
+  const { request, address, catalogue, jobs, out, temporary, remembered } = order;
   const startStep: Run['startStep'] = (step, total) => {
     let done = 0;
     const report = (): void => emit({ step, done: done++, total });
@@ -102,11 +102,13 @@ async function build(order: Order, { signal, emit }: CallContext<BuildStatus['pr
     return report;
   };
   // The cache of a temporary site goes when the site does.
-  const catalogue = path.dirname(out) === temporary ? path.join(temporary, 'cache.sqlite') : undefined;
+  const isTemporary = path.dirname(out) === temporary;
+  const cacheBeside = isTemporary ? path.join(temporary, 'cache.sqlite') : undefined;
   const store = { ...(await openStore(address, { create: false })), checked: order.checked };
-  await using _lock = remembered && (await lockOutput(store, remembered, signal));
+  // An update may be writing the operator's folder.
+  await using _lock = isTemporary ? undefined : await lockOutput(store, { kind: 'site', place: out }, signal);
   const beforeWrite = remembered && (() => rememberPlace(store, remembered));
-  const run = { store, jobs, catalogue, signal, startStep, beforeWrite };
+  const run = { store, jobs, catalogue, cacheBeside, signal, startStep, beforeWrite };
   const { lacking, ...report } =
     request.kind === 'site' ? await buildSite(run, request.settings, order) : await buildExport(run, request, order);
   if (!lacking?.some(({ reason }) => reason === 'unordered')) return report;

@@ -3,7 +3,7 @@ import type { DatabaseSync } from 'node:sqlite';
 import { unorderedVersions } from '#catalogue/versions/lists.ts';
 import type { EntriesSummary } from '#exports/summary.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { unfinishedPaths } from '#pipeline/store/records/deliveries.ts';
+import { rejectedPaths, unfinishedPaths } from '#pipeline/store/records/deliveries.ts';
 import type { UnorderedVersions } from '#schemas/replacement.ts';
 import type { Catalogue } from '../../archive/context.ts';
 
@@ -12,6 +12,8 @@ export interface Named extends Pick<EntriesSummary, 'lacking'> {
   readonly unordered?: readonly UnorderedVersions[];
   /** The paths and addresses of the imports that have not ended. Omitted if none is known. */
   readonly unfinishedImports?: readonly string[];
+  /** Those of the files that an import could not take in. */
+  readonly rejected?: readonly string[];
 }
 
 /** `db` is the full catalogue, after the privacy check. */
@@ -30,12 +32,12 @@ export async function withNames<Summary extends Named & Pick<EntriesSummary, 'mi
   catalogue: Catalogue,
   summary: Summary,
 ): Promise<Summary & Named> {
-  const paths = summary.missing.some(({ reason }) => reason === 'unfinished-import')
-    ? await unfinishedPaths(store)
-    : [];
+  const lacks = (wanted: string): boolean => summary.missing.some(({ reason }) => reason === wanted);
+  const paths = lacks('unfinished-import') ? await unfinishedPaths(store) : [];
   return {
     ...summary,
     ...(summary.lacking && (await catalogue.readAsShown((db) => namesIn(db, summary)))),
     ...(paths.length > 0 && { unfinishedImports: paths }),
+    ...(lacks('rejected') && { rejected: await rejectedPaths(store) }),
   };
 }

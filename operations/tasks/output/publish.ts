@@ -4,9 +4,9 @@ import path from 'node:path';
 import * as z from 'zod';
 import { questionsAboutPublished } from '#catalogue/check-up/site-names.ts';
 import { doubtText } from '#catalogue/check-up/wording.ts';
-import type { Run } from '#exports/site/documents/sources.ts';
 import { type PublishReport, siteLocales } from '#exports/site/options.ts';
 import { publishSite } from '#exports/site/publish.ts';
+import type { Run } from '#exports/site/run.ts';
 import { rememberPlace } from '#operations/updates/places.ts';
 import { readDismissals } from '#pipeline/store/edits/dismissals.ts';
 import { lockOutput } from '../../updates/lock.ts';
@@ -53,7 +53,8 @@ export const publish = defineTask({
     const published = await untilUnchanged(async (attempt) => {
       const store = await protectAll();
       if (attempt === 1) onChecked?.();
-      return publishSite({ ...controls, store, jobs, startStep, beforeWrite }, place, options);
+      const run = { ...controls, store, jobs, catalogue: catalogue.customFile(), startStep, beforeWrite };
+      return publishSite(run, place, options);
     });
     const report = await withNames(context.store, catalogue, published);
     if (isRepeated) return report;

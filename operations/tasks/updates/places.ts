@@ -13,9 +13,10 @@ import {
   readPlaces,
   rememberPlace,
 } from '#operations/updates/places.ts';
+import { placeOf } from '#operations/updates/sources.ts';
 import { endTakeDown, readTakeDowns } from '#pipeline/store/edits/take-downs.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';
-import { endDelivery, unfinishedPaths } from '#pipeline/store/records/deliveries.ts';
+import { dismissRejected, endDelivery, unfinishedPaths } from '#pipeline/store/records/deliveries.ts';
 import { MinutebookError } from '#pipeline/system/errors.ts';
 import { isInside, realPath } from '#pipeline/system/local-paths.ts';
 import { type ListedPlace, listedPlace, type Place } from '#schemas/updates.ts';
@@ -57,14 +58,17 @@ export const removePlace = defineTask({
   },
 });
 
-/** A problem that ends and comes back is new again. It also gives up an unfinished import of that path. */
+/** A problem that ends and comes back is new again. It also gives up an unfinished import of that path, and its rejected files. */
 export const dismissProblems = defineTask({
   /** `until` spares those that were found after the list was shown. */
   input: z.strictObject({ name, until: z.iso.datetime().optional() }),
   async run({ store }, { name: given, until }) {
     const unfinished = await unfinishedPaths(store);
-    const imports = unfinished.map((place) => ({ id: idOf({ kind: 'folder', place }), place }));
-    const { id, place } = find([...(await readPlaces(store)).places, ...imports], given);
+    const { places } = await readPlaces(store);
+    const named = places.find((each) => isNamed(each, given))?.place ?? placeOf(given);
+    const paths = (await dismissRejected(store, named)) > 0 ? [...unfinished, named] : unfinished;
+    const imports = paths.map((place) => ({ id: idOf({ kind: 'folder', place }), place }));
+    const { id, place } = find([...places, ...imports], given);
     if (unfinished.includes(place)) await endDelivery(store, [place]);
     await changePlace(store, id, ({ last, ...rest }) => {
       const problems = last?.problems.map((each) =>

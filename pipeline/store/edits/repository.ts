@@ -14,7 +14,7 @@ import { checkCorrection } from './correction-format.ts';
 import { noteEdit } from './recent.ts';
 
 /** Says why a document is withheld, and what to do. */
-export function damageError(fileId: string, { key, kind }: Damage): MinutebookError {
+function damageError(fileId: string, { key, kind }: Damage): MinutebookError {
   const { fault, advice } = damageTexts[kind];
   const effect = `The history of document ${fileId.slice(0, 12)} is damaged, so the document is not public.`;
   return new MinutebookError('store_corrupt', `${effect} ${key}: ${fault} ${advice}`);

@@ -118,8 +118,12 @@ it('holds everything only with --all, and never where a public output is', async
 
   for (const format of ['oparl', 'popolo', 'akoma-ntoso'])
     expect(await exported(format, '--out', format)).toMatchObject({ public: true, documents: 2 });
-  expect(await exported('ndjson', '--out', 'lines')).toMatchObject({ public: false, documents: 2, superseded: 1 });
-  expect(await exported('ndjson', '--out', 'lines', '--all-versions')).toMatchObject({ documents: 3 });
+  expect(await exported('ndjson', '--all', '--out', 'lines')).toMatchObject({
+    public: false,
+    documents: 2,
+    superseded: 1,
+  });
+  expect(await exported('ndjson', '--all', '--out', 'lines', '--all-versions')).toMatchObject({ documents: 3 });
 });
 
 it.each(['meilisearch', 'csv', 'ndjson'])('--since of %s has a rename, a new version and a mask', async (format) => {

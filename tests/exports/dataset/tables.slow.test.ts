@@ -142,6 +142,9 @@ it('keeps the ids of items through revisions, a mask and a correction, also in a
   expect(last).toEqual([expect.not.stringContaining(String(shelter)), pond, plot, playground]);
   const [{ id, documents, items }] = meetingsIn(at('data'));
   expect([id, items[3].document]).toEqual([meeting, documents[0].id]);
+  await must('export', '--to', 'csv', '--out', 'csv', '--no-remember');
+  const inCsv = async (name: string) => (await ask(at('csv'), `SELECT lasting_id FROM '${name}.csv'`)).flat();
+  expect([await inCsv('meetings'), await inCsv('decisions')]).toEqual([[meeting], last]);
   await must('masks', 'add', 'Hester Quill');
   await must('corrections', 'set', documents[0].id, 'i4', 'title=Swings');
   await must('corrections', 'close', documents[0].id, 'i1');

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { Run } from '#exports/site/documents/sources.ts';
 import type { PublishReport, SiteOptions } from '#exports/site/options.ts';
 import { publishSite } from '#exports/site/publish.ts';
+import type { Run } from '#exports/site/run.ts';
 import { openFolderStore } from '#pipeline/store/objects/folder.ts';
 import { keys } from '#pipeline/store/objects/keys.ts';
 import type { Store } from '#pipeline/store/objects/store.ts';

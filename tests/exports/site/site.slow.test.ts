@@ -196,7 +196,9 @@ describe('a rerun', () => {
     const untouched = fs.statSync(path.join(out, paths.meeting(first.id))).ino;
     put(store, { ...second, items: inCase('Rettet titel') });
     await publish(store, out);
-    expect(recordsRead()).toEqual([keys.record(second.id, buildWith(defaultConfiguration).version)]);
+    // Once for its entry, and once for its pages.
+    const changed = keys.record(second.id, buildWith(defaultConfiguration).version);
+    expect(recordsRead()).toEqual([changed, changed]);
     expect(fs.statSync(path.join(out, paths.meeting(first.id))).ino).toBe(untouched);
     expect(everyText(out)).not.toMatch(/bevilling/i);
     expect(hashesBelow(out)).toEqual(await freshSite(store));

@@ -11,8 +11,8 @@ import { type Counting, startCounting } from '#apps/cli/progress/counting.ts';
 import { settingsOf } from '#apps/cli/settings.ts';
 import { counted, notice, oneLine, print, printJson } from '#apps/cli/terminal.ts';
 import { editedText } from '#exports/output/edited-files.ts';
-import type { Run, UncountedStep } from '#exports/site/documents/sources.ts';
 import { type PublishReport, type SiteOptions, siteLocales } from '#exports/site/options.ts';
+import type { Run, UncountedStep } from '#exports/site/run.ts';
 import { keepHeapSmall } from '#exports/small-heap.ts';
 import { errorTable } from '#pipeline/system/errors.ts';
 import { leftOutText } from './uncleared.ts';
@@ -28,6 +28,7 @@ const steps: Readonly<Record<Parameters<Run['startStep']>[0], string>> = {
 };
 
 const uncountedSteps: Readonly<Record<UncountedStep, string>> = {
+  entries: 'Finding what is public',
   links: 'Linking bodies, people and cases',
   downloads: 'Writing the downloads',
   commit: 'Moving the files into place',
@@ -116,7 +117,9 @@ async function publish(
     if (settings.json) printJson(report);
     else if (!settings.quiet || process.exitCode !== 0) print(reportText(report, out, options));
     // The report has named the others.
-    const untold = report.missing.filter(({ reason }) => reason === 'unordered' || reason === 'unfinished-import');
+    const untold = report.missing.filter(({ reason }) =>
+      ['unordered', 'unfinished-import', 'rejected'].includes(reason),
+    );
     failIfMissing({ ...report, missing: untold }, settings);
     if (!settings.json && report.undecided.length > 0) notice(undecidedText(report));
     if (!settings.json && report.garbled.length > 0) notice(garbledText(report));
