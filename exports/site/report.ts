@@ -23,6 +23,7 @@ const causes: Partial<Record<Absence, Cause>> = {
   unread: { reason: 'no-record' },
   failed: { reason: 'no-record' },
   rejected: { reason: 'no-record' },
+  dismissed: { reason: 'no-record' },
 };
 
 /** The reasons of `leftOut` are coarser than those of `missing`. */

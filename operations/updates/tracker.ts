@@ -12,6 +12,7 @@ import type { Store } from '#pipeline/store/objects/store.ts';
 import { noteRejected } from '#pipeline/store/records/deliveries.ts';
 import type { PublicationAnswer } from '#schemas/edits/publication-answer.ts';
 import type { Place, PlaceResult } from '#schemas/updates.ts';
+import { isWebAddress } from '#sources/web/address.ts';
 import type { CompletedRun } from '../runs/run.ts';
 import { attemptOf, isUnread } from './attempt.ts';
 import { digestOf, readPlaces, rememberPlace, requireNoSiteAt } from './places.ts';
@@ -123,7 +124,7 @@ export class SourceTracker implements AsyncDisposable {
     const { paths } = this.#options;
     // The user may have stopped it because the folder or the answer was wrong.
     if (signal.aborted && !this.#repeated) return [];
-    if (run.stop === null && !signal.aborted && paths.length > 0) await this.#noteRejected(run);
+    if (paths.length > 0) await this.#noteRejected(run, run.stop === null && !signal.aborted);
     // A log of nothing but unchanged downloads would be added, and parsed, at every update.
     const isKnown = (outcome: Outcome): boolean =>
       outcome.failedBefore || ['known', 'duplicate'].includes(outcome.status);
@@ -158,13 +159,17 @@ export class SourceTracker implements AsyncDisposable {
   }
 
   /** Outputs say that they lack these files. */
-  #noteRejected({ outcomes, report }: CompletedRun): Promise<void> {
+  #noteRejected({ outcomes, report }: CompletedRun, hasEnded: boolean): Promise<void> {
     const refused = outcomes.filter(({ id, status }) => id === null && status === 'failed').map(({ source }) => source);
+    const { paths } = this.#options;
+    // An update does not try every link again.
+    const mayHaveSkipped = !!this.#repeated || !!report.failedDownloads?.length;
+    const unseen = paths.filter((path) => !hasEnded || (mayHaveSkipped && isWebAddress(path)));
     return noteRejected(this.#store, {
-      paths: this.#options.paths.map(placeOf),
+      paths: paths.map(placeOf),
       taken: outcomes.flatMap(({ id, source }) => (id ? placeOf(source.path) : [])),
       rejected: [...refused, ...report.skipped.filter(isUnread)].map(({ path }) => placeOf(path)),
-      unchanged: [...this.unchanged, ...Array.from(this.#copying, ({ path }) => path)].map(placeOf),
+      unchanged: [...unseen, ...this.unchanged, ...Array.from(this.#copying, ({ path }) => path)].map(placeOf),
     });
   }
 

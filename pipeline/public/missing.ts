@@ -50,6 +50,7 @@ export const absences = {
     advice:
       'The import could not take it in. Replace or delete it and import again, or give it up with `minutebook sources dismiss PATH`.',
   },
+  dismissed: { isFailure: false, advice: 'The import could not take it in, and a person has given it up.' },
   damaged: {
     isFailure: true,
     advice: 'Its record, its history or another version of it is damaged. Run `minutebook verify`.',
@@ -112,7 +113,7 @@ export interface LackingDocument {
 
 /** Each number is omitted if it is 0. */
 export interface LeftOutCounts {
-  /** All that the output lacks. With the documents that it has, that is the whole store and the `rejected` files. */
+  /** All that the output lacks. With the documents that it has, that is the whole store and the rejected files. */
   readonly missing: readonly Missing[];
   /** Items that the public does not get, including those of documents that are left out as a whole. */
   readonly leftOutItems?: number;
@@ -130,7 +131,7 @@ export interface LeftOutCounts {
   readonly hiddenNames?: number;
 }
 
-export function countLeftOut(entries: readonly EntryState[], { isImporting, rejected }: IntakeGaps): LeftOutCounts {
+export function countLeftOut(entries: readonly EntryState[], { isImporting, ...files }: IntakeGaps): LeftOutCounts {
   const byReason = Map.groupBy(entries, ({ absence }) => absence);
   const sum = (
     field: 'items' | 'withheldItems' | 'uncheckedItems' | 'restrictedItems',
@@ -148,7 +149,7 @@ export function countLeftOut(entries: readonly EntryState[], { isImporting, reje
   const missing = reasons
     .map((reason) => ({
       reason,
-      documents: reason === 'rejected' ? rejected : count(reason),
+      documents: reason === 'rejected' || reason === 'dismissed' ? files[reason] : count(reason),
       items: ofShown[reason] ?? 0,
       isFailure: absences[reason].isFailure,
     }))

@@ -220,7 +220,11 @@ it('lacks a rejected file until it is replaced, deleted or dismissed', async () 
   expect(await lacked()).toEqual(['box.zip']);
   await must('sources', 'dismiss', 'in/box.zip');
   await run('import', 'in');
-  expect(await exported('json', '--out', 'data')).toMatchObject({ code: 0, documents: 3, missing: [] });
+  expect(await exported('json', '--out', 'data')).toMatchObject({
+    code: 0,
+    documents: 3,
+    missing: [{ reason: 'dismissed', documents: 1, isFailure: false }],
+  });
 });
 
 it('does not write a dataset that no update has touched to the path of a disconnected drive', async () => {

@@ -28,7 +28,7 @@ export async function requireNothingHidden(store: ProtectedStore, entries: Entri
     const later = now.get(id);
     if (!later?.record || later.answer !== answer) throw new HiddenMeanwhile();
     // The first meeting of a file has the history of all.
-    const revision = entries.all.get(file)?.revision ?? Infinity;
+    const revision = entries.all.get(file)?.revision ?? 0;
     if (later.fingerprint === fingerprint || (now.get(file)?.revision ?? 0) <= revision) continue;
     const inputs = await readInputs(store, file);
     const hides =

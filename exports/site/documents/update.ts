@@ -37,7 +37,11 @@ export async function updateCache(
   // The address of a volume also leads to its other meetings, which may be withheld.
   const addressOf = ({ id, sourceUrl, isInVolume }: Entry): string | null =>
     isInVolume && checked[id]?.answer !== 'already-public' ? null : publicAddress(sourceUrl ?? '');
-  const now = digestsOf(entries.shown(), (entry) => [entry.version, checked[entry.id]?.answer, addressOf(entry)]);
+  const now = digestsOf(entries.shown(), (entry) => {
+    // Another process may have written the public catalogue, after another check.
+    const { answer, hold, isTakenDown } = checked[entry.id] ?? {};
+    return [entry.version, answer, hold, isTakenDown, addressOf(entry)];
+  });
   const held = rowsOf<{ id: string; digest: string }>(db, 'SELECT id, entry AS digest FROM site_documents');
   const due = differences(new Map(held.map((row) => [row.id, row])), now);
   const editsKey = keyOf(edits, digestOfFilings(checked));

@@ -79,15 +79,16 @@ interface Opening extends Pick<Request, 'kept'> {
 }
 
 /**
- * A source without an answer takes that of its files, or a revision would take a published meeting away. One with
- * files that stay restricted must be named. Returns their ids.
+ * A source without an answer takes that of its files, or a revision would take a published meeting away. One that
+ * has no files, or some that stay restricted, must be named. Returns their ids.
  */
 async function answerSources(store: Store, sources: readonly Place[], opening: Opening): Promise<string[]> {
   const { answer, folders = [], kept } = opening;
   const opened: string[] = [];
   for (const source of sources.filter((each) => !each.answer && !isSubfolder(each) && !isPaused(store, each))) {
     const isNamed = folders.some((folder) => resolved(folder) === resolved(source.place));
-    if (!isNamed && kept.size > 0 && !kept.isDisjointFrom(await filesOfSource(store, source))) continue;
+    const files = isNamed ? undefined : await filesOfSource(store, source);
+    if (files && (files.size === 0 || !kept.isDisjointFrom(files))) continue;
     await changePlace(store, source.id, (place) => (place.answer ? undefined : { ...place, answer }));
     opened.push(source.id);
   }

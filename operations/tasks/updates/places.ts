@@ -53,6 +53,7 @@ export const removePlace = defineTask({
   async run({ store }, { name: given }) {
     const { places, damaged } = await readPlaces(store);
     const { id, place } = damaged.includes(given) ? { id: given, place: given } : find(places, given);
+    await dismissRejected(store, place);
     await forgetPlace(store, id);
     return { id, place };
   },
@@ -65,8 +66,9 @@ export const dismissProblems = defineTask({
   async run({ store }, { name: given, until }) {
     const unfinished = await unfinishedPaths(store);
     const { places } = await readPlaces(store);
-    const named = places.find((each) => isNamed(each, given))?.place ?? placeOf(given);
-    const paths = (await dismissRejected(store, named)) > 0 ? [...unfinished, named] : unfinished;
+    const { place: named = placeOf(given), last } = places.find((each) => isNamed(each, given)) ?? {};
+    const hasUnseen = until && last?.problems.some(({ since }) => since > until);
+    const paths = !hasUnseen && (await dismissRejected(store, named)) > 0 ? [...unfinished, named] : unfinished;
     const imports = paths.map((place) => ({ id: idOf({ kind: 'folder', place }), place }));
     const { id, place } = find([...places, ...imports], given);
     if (unfinished.includes(place)) await endDelivery(store, [place]);

@@ -72,8 +72,9 @@ export async function endDelivery(store: Store, paths: readonly string[]): Promi
 export interface IntakeGaps {
   /** An import is under way, or was interrupted. */
   readonly isImporting: boolean;
-  /** Files that could not be taken in. */
+  /** Files that could not be taken in, and further ones that a person has given up. */
   readonly rejected: number;
+  readonly dismissed: number;
 }
 
 export async function intakeGaps(store: Store): Promise<IntakeGaps> {
@@ -81,6 +82,7 @@ export async function intakeGaps(store: Store): Promise<IntakeGaps> {
   return {
     isImporting: keys.some((key) => keyPattern.test(key)),
     rejected: keys.filter((key) => rejectedPattern.test(key)).length,
+    dismissed: keys.filter((key) => key.includes('/dismissed.')).length,
   };
 }
 
@@ -103,15 +105,14 @@ interface Imported {
 
 const covers = (imported: readonly string[], file: string): boolean => leftBy(imported, { paths: [file] }).length === 0;
 
-/** An earlier rejection ends when its file is taken in, or has left the folder. */
+/** An earlier rejection ends when its file is taken in, or has left the folder or the page. */
 export async function noteRejected(store: Store, { paths, taken, rejected, unchanged }: Imported): Promise<void> {
   const fresh = new Set(rejected);
-  for (const {
-    key,
-    paths: [file = ''],
-  } of await readMarkers(store, rejectedOrDismissed)) {
+  for (const { key, paths: own } of await readMarkers(store, rejectedOrDismissed)) {
+    const [file = ''] = own;
     if (fresh.delete(file)) continue;
-    if (!file || taken.includes(file) || (covers(paths, file) && !covers(unchanged, file))) await store.delete(key);
+    const isIn = (places: readonly string[]): boolean => own.some((path) => covers(places, path));
+    if (!file || taken.includes(file) || (isIn(paths) && !isIn(unchanged))) await store.delete(key);
   }
   const pages = paths.filter((path) => /^https?:/i.test(path));
   for (const file of fresh) await putMarker(store, 'rejected', covers(paths, file) ? [file] : [file, ...pages]);

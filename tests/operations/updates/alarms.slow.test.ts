@@ -25,7 +25,7 @@ it('fails while the website lacks a file without an answer, or a stored output i
 
 it('raises an alarm for outdated, damaged and unanswered documents, but not for a choice', () => {
   const alarmsFor = (absence: Absence) =>
-    problemsOfEntries(countLeftOut([{ absence }], { isImporting: false, rejected: 0 })).map(
+    problemsOfEntries(countLeftOut([{ absence }], { isImporting: false, rejected: 0, dismissed: 0 })).map(
       ({ code, isAlarm }) => isAlarm && code,
     );
   for (const absence of ['outdated', 'damaged'] as const) expect(alarmsFor(absence)).toEqual(['behind']);
