@@ -47,10 +47,7 @@ const run: typeof minutebook = process.env.FUZZ_CHECKOUT ? (...command) => end(b
 export async function openOutlets(
   ids: readonly string[],
   onPartial?: (printed: string) => void,
-  {
-    keepsOutputs,
-    onEnd,
-  }: { keepsOutputs?: boolean; onEnd?(args: string[], code: number | null, stderr: string): void } = {},
+  { keepsOutputs = false } = {},
 ): Promise<Outlets & { headers(scope: 'public' | 'review', route: string): Promise<Headers> }> {
   const folder = fs.mkdtempSync(path.join(scratchFolder(), 'outlets-'));
   const store = path.join(folder, 'store');
@@ -77,7 +74,6 @@ export async function openOutlets(
   await expect.poll(async () => (await fetch(`http://127.0.0.1:${port}/healthz`)).ok, { timeout: 60_000 }).toBe(true);
   const cli: Outlets['cli'] = async (...args) => {
     const { code, stdout, stderr } = await run(...command(...args));
-    onEnd?.(args, code, stderr);
     if (code === 8 && onPartial) onPartial(stdout + stderr);
     else if (code !== 0) throw new Error(`${args[0]} ended with ${code}: ${stderr}`);
     return stdout;

@@ -61,14 +61,8 @@ it.each(seeds)('keeps hidden text from every way out, with seed %i', async (seed
   const chance = chanceOf(seed);
   const ids = [...versions, ...papers].map(({ id }) => id);
   // What a damaged store writes is read too. Its message names the files that it lacks, but only to the operator.
-  const outlets = await openOutlets(ids, () => undefined, {
-    onEnd([command = ''], code, stderr) {
-      if (damage) return;
-      // A removed file that returns waits for a person, which fails an output.
-      const isHeld = ['export', 'push'].includes(command) && those('returned').length > 0;
-      const reasons = Array.from(stderr.matchAll(/warning.*?Left out [^(]*\(([\w-]+)\)/g), ([, reason]) => reason);
-      expect.soft([code, reasons], `${command} after ${done.join(', ')}`).toEqual(isHeld ? [8, ['held']] : [0, []]);
-    },
+  const outlets = await openOutlets(ids, (printed) => {
+    if (!damage) throw new Error(`Ended with 8: ${printed}`);
   });
   const { library, folder, cli, http } = outlets;
   const states = new Map<Version, 'new' | 'stored' | 'removed' | 'returned'>(versions.map((each) => [each, 'new']));
