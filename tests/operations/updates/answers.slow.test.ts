@@ -158,7 +158,10 @@ it('gives a download the answer of its site, and follows a folder of that site',
   const second = await put('2025', meetings.january);
   expect((await desk.take(council.url)).warnings).toMatchObject([{ code: 'source_answer' }]);
   await desk.archive.run('answerPublication', { paths: [new URL('.', first.address).href], answer: 'needs-approval' });
-  const [third, fourth] = [await put('2024', meetings.february), await put('2025', { day: '11 March 2025' })];
+  const [third, fourth] = [
+    await put('2024', meetings.february),
+    await put('2025', { day: '11 March 2025', committee: 'Planning Committee' }),
+  ];
   await desk.update();
   const answers = await Array.fromAsync([second, third, fourth], ({ id }) => desk.answersOf(id));
   expect(answers).toEqual([['already-public'], ['needs-approval'], ['already-public']]);
