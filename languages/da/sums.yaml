@@ -31,5 +31,6 @@ grantTables:
   asked: ['[an]søgt*', '[an]søger om', søges, ansøgningsbeløb*, ønsket]
   recommended: [indstillet, indstilles, indstillede, '*indstilling', foreslået, foreslås, '*forslag', anbefalet]
   granted: [bevilget, bevilliget, bevilges, bevilling, tildelt, tildeles, tildeling, besluttet, beslutning, tilskud, godkendt]
-  earlier: [tidligere, sidste, forrige, hidtil*]
+  earlier: [tidligere, allerede, sidste, forrige, hidtil*]
+  others: [lån, lånet, lånene, '*garanti*', '*takst*', '*gebyr*', '*timer', '*tider', '*tiderne', '*vederlag*']
   sharing: [fordel*, uddel*, tildel*, bevilg*, ansøgningerne, imødekom*]

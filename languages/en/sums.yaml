@@ -64,4 +64,5 @@ grantTables:
   recommended: [recommended, recommendation, proposed]
   granted: [awarded, award, granted, approved, agreed]
   earlier: [previous*, last, prior]
+  others: [loan*, guarantee*, rate, rates, fee, fees, hours, allowance*, salar*]
   sharing: [allocat*, distribut*]

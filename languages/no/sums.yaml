@@ -31,4 +31,5 @@ grantTables:
   recommended: [innstilt, '*innstilling', foreslått, '*forslag']
   granted: [innvilget, bevilget, tildelt, tildeling, vedtak, tilskudd]
   earlier: [tidligere, i fjor, forrige]
+  others: [lån, '*garanti*', '*sats*', '*gebyr*', '*timer', '*godtgjørelse*']
   sharing: [fordel*, tildel*, innvilg*, bevilg*]

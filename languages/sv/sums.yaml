@@ -30,4 +30,5 @@ grantTables:
   recommended: ['*förslag', föreslag*, föreslås]
   granted: [beviljat, beviljas, beviljad, beslut, tilldela*]
   earlier: [tidigare, förra, föregående]
+  others: [lån, borgen, '*taxa', '*avgift*', '*timmar', '*arvode*']
   sharing: [fördel*, bevilja*, tilldela*]

@@ -99,6 +99,13 @@ testFacts([
     [['Ansøger|Bevilget 2020|Søgt\nKlitby Roklub|9.000 kr.|7.500 kr.\nKlitby Kor|4.000 kr.|5.000 kr.'], ''],
     [[applications, 'Godkendt.', 'at ansøgningsfristen flyttes til maj.'], ''],
     [[applications, 'Udsat.'], ''],
+    [[`${applications}\nSamlet|130.000 kr.|107.000 kr.`], '75000 Klitby Roklub; 32000 Klitby Skakklub'],
+    [[applications, 'Godkendt.', 'at der bevilges 20.000 kr. til Klitby Kor.'], '20000 Klitby Kor'],
+    [[applications, 'Godkendt.', 'at der bevilges rentefrie lån som vist.'], ''],
+    [[`Der er allerede bevilget:\n${applications}`], ''],
+    [['Forening|Ansøgt|Tildelt\nKlitby Roklub|12|8\nKlitby Kor|6|4'], ''],
+    [['Forening|Søgt (t.kr.)|Indstillet (t.kr.)\nKlitby Roklub|1.500|1.200\nKlitby Kor|60|40'], ''],
+    [['Ansøger|Søgt|Indstillet\nKlitby Sejl- og|9.000|7.500\nKlitby Kor|4.000|3.000'], '7500; 3000 Klitby Kor'],
   ]),
   ...rows('a cost or total', moved, [
     ['rebuild the pier at a total project cost of $900,000 with a total City contribution of $350,000', '350000'],

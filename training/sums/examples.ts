@@ -48,7 +48,12 @@ const maxUnlabelled = 6;
 const wrap = /(?<=[^\n]{70})\n(?!\n|[•–-] |[Aa][dt]\b|\(?\w{1,2}[.)] )/gu;
 
 const body = 'Økonomiudvalget';
-const context: FactContext = { personId: () => null, attendanceStatements: [], meetingDate: null, bodies: [body] };
+const context: FactContext = {
+  personId: () => null,
+  attendanceStatements: [],
+  meetingDate: '2026-10-14',
+  bodies: [body],
+};
 
 const style: PageStyle = {
   ...{ family: 'Helvetica', size: 10, leading: 12, margin: 57, indent: 18 },

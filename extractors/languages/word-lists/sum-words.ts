@@ -46,8 +46,15 @@ export const sumWords = z.strictObject({
   /** Words that adopt the budget of a year, and words among or before them that make it the source of one expense. */
   budgeting: phrases,
   budgetSources: phrases,
-  /** The heads of columns in a table of grants, the words that mark an `earlier` grant, and those of `sharing` out a fund. */
+  /** The heads of columns in a table of grants, the words that mark an `earlier` grant, `others` than grants, and `sharing` out a fund. */
   grantTables: z
-    .strictObject({ asked: phrases, recommended: phrases, granted: phrases, earlier: phrases, sharing: phrases })
+    .strictObject({
+      asked: phrases,
+      recommended: phrases,
+      granted: phrases,
+      earlier: phrases,
+      others: phrases,
+      sharing: phrases,
+    })
     .optional(),
 });

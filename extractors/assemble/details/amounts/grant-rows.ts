@@ -5,11 +5,12 @@
 //   └─ payee ─┘                 ^^^^
 import { perLexicon } from '#extractors/languages/lexicon.ts';
 import { figuresIn, type Money, moneyIn } from '#extractors/parse/amounts/amounts.ts';
-import { listMatcher } from '#extractors/text/phrases/matcher.ts';
+import { listMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import { placedIn, type Span, sliceOf, trimmed } from '#extractors/text/span.ts';
 import { payeeWords } from '../payees/words.ts';
 import { type ItemScope, paragraphsOf } from '../place.ts';
 import { detailWords, hasCue } from '../words.ts';
+import { partsOf } from './arithmetic.ts';
 
 export interface GrantRow {
   readonly line: Span;
@@ -22,12 +23,15 @@ export interface GrantRow {
 
 /** Lines without the table's cells, such as the rest of a wrapped one, that may stand between two rows. */
 const maxSkipped = 2;
+/** A table of figures without a currency that are all smaller may give hours, or thousands. */
+const minBare = 1000;
 
 export const grantWords = perLexicon(({ language: { sums } }) => ({
   asked: listMatcher(sums.grantTables?.asked ?? []),
   recommended: listMatcher(sums.grantTables?.recommended ?? []),
   granted: listMatcher(sums.grantTables?.granted ?? []),
   earlier: listMatcher(sums.grantTables?.earlier ?? []),
+  others: listMatcher(sums.grantTables?.others ?? []),
   sharing: listMatcher(sums.grantTables?.sharing ?? []),
 }));
 
@@ -53,32 +57,68 @@ function columnsIn(cells: readonly Span[], { segmented: { folded, lexicon } }: I
   const isGranted = (cell: Span): boolean =>
     has('granted')(cell) && asked >= 0 && [undefined, yearOf(cells[asked])].includes(yearOf(cell));
   const decided = cells.findLastIndex((cell) => (has('recommended')(cell) || isGranted(cell)) && !has('earlier')(cell));
-  const payee = cells.findIndex((cell) => hasCue(payeeWords(lexicon).columns, folded, cell));
-  const hasUnit = cells.some((cell) => /1[ .,]?000|%/u.test(sliceOf(folded, cell)));
-  const isTable = decided > Math.max(asked, payee) && (asked >= 0 || payee >= 0) && !hasUnit;
+  const { columns } = payeeWords(lexicon);
+  const named = cells.filter((cell) => hasCue(columns, folded, cell));
+  const head = named.length > 1 ? named.find((cell) => wholeIn(columns, sliceOf(folded, cell))) : named[0];
+  const payee = head ? cells.indexOf(head) : -1;
+  const isOther = cells.some((cell) => has('others')(cell) || sliceOf(folded, cell).includes('%'));
+  const isTable = decided > Math.max(asked, payee) && (asked >= 0 || payee >= 0) && !isOther;
   return isTable ? { count: cells.length, payee, decided } : undefined;
+}
+
+/** "Sums in 1,000 kr.", "Requested (£ million)" */
+function namesUnit(span: Span, { segmented: { layout, lexicon } }: ItemScope): boolean {
+  const text = sliceOf(layout.text, span);
+  const asSums = text.replaceAll(/\d/gu, '').replaceAll(/(?<!\.) (?=\p{L})|\(/gu, ' 1 ');
+  const hasMagnitude =
+    !/\d/u.test(text.replaceAll(/20\d\d/gu, '')) && moneyIn(asSums, lexicon).some(({ value }) => value > 1);
+  return hasMagnitude || /(?<![\d.,])1[ .,]?000(?![\d.,]\d)/u.test(text);
 }
 
 /** A row that lacks a cell grants nothing, since nothing shows which of its sums is missing. */
 export function grantRowsIn(span: Span, scope: ItemScope): GrantRow[] {
   const { layout, folded, lexicon } = scope.segmented;
+  const lines = layout.text.slice(span.start, span.end).includes('\t') ? paragraphsOf(scope, span) : [];
+  const isRowAt = (at: number): boolean =>
+    /\t.{0,400}\d/u.test(layout.text.slice(lines[at]?.start ?? 0, lines[at]?.end ?? 0));
   const rows: GrantRow[] = [];
   let table: (Columns & { list: number }) | undefined;
   let skipped = 0;
-  for (const line of layout.text.slice(span.start, span.end).includes('\t') ? paragraphsOf(scope, span) : []) {
+  for (const [i, line] of lines.entries()) {
     const cells = cellsOf(line, layout.text);
     const head = columnsIn(cells, scope);
-    const isRow = !head && cells.length > 1 && /\d/u.test(sliceOf(folded, line));
+    const isRow = !head && isRowAt(i);
     skipped = head || isRow ? 0 : skipped + 1;
-    if (head) table = { ...head, list: table?.count === head.count ? table.list : line.start };
-    else if (skipped > maxSkipped || (!isRow && cells.length > 2)) table = undefined;
+    if (head) {
+      const above = lines[i - 1] ?? line;
+      const isEarlier = above !== line && hasCue(grantWords(lexicon).earlier, folded, above);
+      const list = table?.count === head.count && isRowAt(i - 1) ? table.list : line.start;
+      const isUnclear = namesUnit(line, scope) || (!isRowAt(i - 1) && namesUnit(above, scope));
+      table = isEarlier || isUnclear ? undefined : { ...head, list };
+    } else if (skipped > maxSkipped || (!isRow && cells.length > 2)) table = undefined;
     if (!table || !isRow) continue;
-    const [payee, cell] = [cells[table.payee], cells[table.decided]];
+    const [name, cell] = [cells[table.payee], cells[table.decided]];
     const isTotal = hasCue(detailWords(lexicon).totals, folded, cells[0] ?? line);
     const sum = cell && cells.length === table.count && !isTotal ? sumFilling(cell, scope) : undefined;
-    rows.push({ line, list: table.list, sum, payee });
+    // The name may go on in the next line.
+    const last = name ? (sliceOf(folded, name).split(' ').at(-1) ?? '') : '';
+    const isCut =
+      last.endsWith('-') || payeeWords(lexicon).functionWords.has(last) || (!isRowAt(i + 1) && isRowAt(i + 2));
+    rows.push({ line, list: table.list, sum, payee: isCut ? undefined : name });
   }
-  return rows;
+  return [...Map.groupBy(rows, ({ list }) => list).values()].flatMap((own) => asGrants(own, folded));
+}
+
+/** A last row of one word that adds up the others is their total. */
+function asGrants(rows: readonly GrantRow[], folded: string): GrantRow[] {
+  const sums = rows.flatMap(({ sum }) => sum ?? []);
+  if (sums.every(({ value, verbatim }) => value < minBare && !/[\p{L}\p{Sc}]/u.test(verbatim))) return [];
+  const isTotal = ({ sum, line }: GrantRow): boolean =>
+    sums.length > 2 &&
+    sum === sums.at(-1) &&
+    partsOf(sum?.value ?? 0, sums.slice(0, -1)) === sums.length - 1 &&
+    /^\p{L}{1,20}:? \d/u.test(sliceOf(folded, line));
+  return rows.map((row) => (isTotal(row) ? { ...row, sum: undefined } : row));
 }
 
 function sumFilling(cell: Span, { segmented: { layout, lexicon } }: ItemScope): Money | undefined {

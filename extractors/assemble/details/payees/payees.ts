@@ -29,7 +29,7 @@ export function payeeOf(sum: PrintedSum, sums: readonly PrintedSum[], reading: R
   const { place } = reading;
   const given = givenPayee(sum, reading);
   if (given !== undefined) return given && isName(given, place) ? { ...given, source: 'model' } : undefined;
-  if (sum.grant?.payee) return { ...sum.grant.payee, source: 'row' };
+  if (sum.grant) return sum.grant.payee && { ...sum.grant.payee, source: 'row' };
   if (sum.isProposed) {
     const name = proposedPayee(sum, sums, place);
     return name && { ...name, source: 'decision' };
@@ -82,7 +82,8 @@ function givenPayee(sum: Span, { marked }: Reading): Span | null | undefined {
 export function withRankedPayees(sums: readonly Sum[], reading: Reading): readonly Sum[] {
   const { place } = reading;
   return sums.map((sum, i) => {
-    if (sum.payee || sum.isProposed || !isPossible(sum) || givenPayee(sum, reading) !== undefined) return sum;
+    if (sum.payee || sum.isProposed || sum.grant || !isPossible(sum) || givenPayee(sum, reading) !== undefined)
+      return sum;
     const name = bestName(choicesFor(sum, sums, ownSpans(reading), place));
     // A label such as "RESOLVED" is printed like the initials of a firm.
     if (!name || labelRole(`${sliceOf(place.segmented.folded, name)}:`, place.segmented.lexicon) === 'decision')

@@ -32,11 +32,14 @@ const maxRowWords = 12;
 /** The labels are from councils and committees of today. A club's board prints no recommendations, and buys in other words. */
 function isLikeLabelled({ segmented: { layout, lexicon, items }, context }: ItemScope): boolean {
   if (lexicon.language.code !== language) return false;
+  // Minutes of today may name old years.
+  const year = Number(context.meetingDate?.slice(0, 4) ?? 0);
+  if (year <= lexicon.language.historical.until && isOldText(layout.text, lexicon)) return false;
   const body = fold(context.bodies.join(', '));
   const { committees, superiors } = detailWords(lexicon);
   const isCouncil = hasPhrase(committees, body) || hasPhrase(superiors, body);
   const recommends = items.some(({ sections }) => sections.some(({ role }) => role === 'recommendation'));
-  return recommends || (isCouncil && !isOldText(layout.text, lexicon));
+  return recommends || isCouncil;
 }
 
 /** The features of each sum that the model reads. `sums` are those of the item, and `wording` is that of its decisions. */

@@ -74,7 +74,10 @@ function withTotals(sums: readonly Sum[], side: 'above' | 'below', segmented: Se
       groups.at(-exact)?.members[0]?.line !== sum.line;
     const [neighbour] = groups.at(-1)?.members ?? [];
     // A grant to someone else is no total of the grants beside it.
-    const isOwnGrant = sum.isProposed && sum.payee && label !== 'total' && neighbour?.payee;
+    const payees = new Set(
+      [sum, neighbour].flatMap((each) => (each?.payee ? sliceOf(segmented.folded, each.payee) : [])),
+    );
+    const isOwnGrant = sum.isProposed && label !== 'total' && payees.size > 1;
     const isSeparate = isOwnGrant || (!isListed(sum) && neighbour && isSeparateFrom(neighbour, sum, segmented));
     // A row that says nothing but "Total" is one, even if a misread row exceeds it.
     const isBare = isLast && /^\P{L}{0,9}\p{L}{1,20}\P{L}{1,60}$/u.test(sliceOf(segmented.folded, sum.line));
