@@ -79,7 +79,7 @@ function divided(joined: Target, selection: readonly Span[], segmented: Segmente
     return {
       annotation: each,
       evidence: passagesOf(each),
-      values: { outcome: joined.values.outcome, operative },
+      values: { ...joined.values, operative },
       points: each.operative,
       under,
     };
