@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { examplesOf } from '#training/verdicts/examples.ts';
-import { fitVerdicts } from '#training/verdicts/fit.ts';
+import { fitWeights } from '#training/verdicts/fit.ts';
+import { verdictModel } from '#training/verdicts/models.ts';
 
 it('keeps names out of the weights, also where they open a sentence', () => {
   const labelled = [
@@ -9,10 +10,10 @@ it('keeps names out of the weights, also where they open a sentence', () => {
     ['Godkendt.', 'adopted'],
     ['Sagen blev godkendt.', 'adopted'],
   ] as const;
-  const sentences = labelled.flatMap(([text, meaning]) =>
-    Array.from({ length: 5 }, () => ({ language: 'da', organisation: 'holmby', text, meaning })),
+  const sentences = labelled.flatMap(([text, label]) =>
+    Array.from({ length: 5 }, () => ({ language: 'da', organisation: 'holmby', text, label })),
   );
-  const weights = JSON.stringify(fitVerdicts(examplesOf(sentences)));
+  const weights = JSON.stringify(fitWeights(examplesOf(sentences, verdictModel), verdictModel));
   expect(weights).toContain('word godkendt');
   expect(weights).not.toMatch(/zelda|quill|\bida\b/u);
 });

@@ -1,13 +1,12 @@
 // Gives the features of labelled sentences, and tells which of them hold no name.
 import { lexiconFor } from '#extractors/languages/languages.ts';
-import { verdictFeatures } from '#extractors/parse/verdicts/features.ts';
-import type { Meaning } from '#extractors/parse/verdicts/model.ts';
+import type { Model } from './models.ts';
 
 export interface Sentence {
   readonly language: string;
   readonly organisation: string;
   readonly text: string;
-  readonly meaning: Meaning;
+  readonly label: string;
 }
 
 export interface Example extends Omit<Sentence, 'text'> {
@@ -22,7 +21,7 @@ const maxNameLength = 11;
 const endingLength = 3;
 
 /** A name is a word that no sentence has in lowercase, or a short one that mostly stands before a surname, like "Per". */
-export function examplesOf(sentences: readonly Sentence[]): Example[] {
+export function examplesOf(sentences: readonly Sentence[], { featuresOf }: Model): Example[] {
   const all = sentences.map(({ text }) => text).join('\n');
   const uses = (pattern: RegExp): Map<string, string[]> =>
     Map.groupBy(all.match(pattern) ?? [], (word) => word.toLowerCase());
@@ -34,7 +33,7 @@ export function examplesOf(sentences: readonly Sentence[]): Example[] {
       : word;
   return sentences.map(({ text, ...sentence }) => {
     const lexicon = lexiconFor(sentence.language);
-    const nameless = verdictFeatures(text.replaceAll(/\p{L}+/gu, masked), lexicon);
-    return { ...sentence, features: verdictFeatures(text, lexicon), nameless };
+    const nameless = featuresOf(text.replaceAll(/\p{L}+/gu, masked), lexicon);
+    return { ...sentence, features: featuresOf(text, lexicon), nameless };
   });
 }

@@ -1,20 +1,20 @@
-// Fits the model of verdicts: a softmax over the meanings of each sentence.
-import { type Meaning, meanings, type Weights } from '#extractors/parse/verdicts/model.ts';
+// Fits a model of wording: a softmax over the labels of each sentence.
+import type { Weights } from '#extractors/parse/verdicts/model.ts';
 import type { Example } from './examples.ts';
+import type { Model } from './models.ts';
 
 /** A feature needs so many sentences. */
 const minSentences = 3;
 const rounds = 40;
 /** The first step of AdaGrad, and the L1 penalty, which leaves few features with a weight. */
 const [rate, lasso] = [0.4, 0.008];
-/** Each step hides this share of a sentence's features, so that no meaning rests on one of them. */
+/** Each step hides this share of a sentence's features, so that no label rests on one of them. */
 const dropout = 0.25;
 /** Smaller weights are left out of the file. */
 const minWeight = 0.15;
-/** Readers look for the rare outcomes, so their sentences count more. */
-const shares: Partial<Record<Meaning, number>> = { rejected: 2, withdrawn: 2, referred: 2, 'motion-lost': 2 };
 
-export function fitVerdicts(examples: readonly Example[]): Weights {
+export function fitWeights(examples: readonly Example[], model: Model): Weights {
+  const { labels } = model;
   const names = Array.from(
     Map.groupBy(
       examples.flatMap(({ features }) => features),
@@ -23,12 +23,12 @@ export function fitVerdicts(examples: readonly Example[]): Weights {
   )
     .flatMap(([name, { length }]) => (length >= minSentences ? name : []))
     .sort();
-  const index = new Map(names.map((name, at) => [name, at * meanings.length]));
-  const rows = examples.map(({ features, meaning }) => ({
-    meaning,
+  const index = new Map(names.map((name, at) => [name, at * labels.length]));
+  const rows = examples.map(({ features, label }) => ({
+    label,
     row: features.flatMap((name) => index.get(name) ?? []),
   }));
-  const weights = new Float64Array(names.length * meanings.length);
+  const weights = new Float64Array(names.length * labels.length);
   const squares = new Float64Array(weights.length).fill(1);
   let seed = 1;
   const random = (): number => {
@@ -36,12 +36,13 @@ export function fitVerdicts(examples: readonly Example[]): Weights {
     return seed / 2_147_483_647;
   };
   for (let count = 0; count < rounds * rows.length; count++) {
-    const { row = [], meaning = 'none' } = rows[Math.floor(random() * rows.length)] ?? {};
+    const { row = [], label = '' } = rows[Math.floor(random() * rows.length)] ?? {};
     step(
       weights,
       squares,
       row.filter(() => random() >= dropout),
-      meaning,
+      label,
+      model,
     );
   }
   // A feature that only people's names give is left out of the file.
@@ -49,18 +50,24 @@ export function fitVerdicts(examples: readonly Example[]): Weights {
   const weightsOf = (column: number): Record<string, number> =>
     Object.fromEntries(
       names
-        .map((name, at) => [name, Number((weights[at * meanings.length + column] ?? 0).toFixed(2))] as const)
+        .map((name, at) => [name, Number((weights[at * labels.length + column] ?? 0).toFixed(2))] as const)
         .filter(([name, weight]) => Math.abs(weight) >= minWeight && nameless.has(name)),
     );
-  return Object.fromEntries(meanings.map((each, column) => [each, weightsOf(column)])) as Weights;
+  return Object.fromEntries(labels.map((each, column) => [each, weightsOf(column)]));
 }
 
 /** `row` has the place of each feature's first weight. */
-function step(weights: Float64Array, squares: Float64Array, row: readonly number[], right: Meaning): void {
-  const odds = meanings.map((_, column) => Math.exp(row.reduce((sum, at) => sum + (weights[at + column] ?? 0), 0)));
+function step(
+  weights: Float64Array,
+  squares: Float64Array,
+  row: readonly number[],
+  right: string,
+  { labels, shares }: Model,
+): void {
+  const odds = labels.map((_, column) => Math.exp(row.reduce((sum, at) => sum + (weights[at + column] ?? 0), 0)));
   const total = odds.reduce((sum, each) => sum + each, 0);
   for (const [column, each] of odds.entries()) {
-    const error = (shares[right] ?? 1) * (each / total - Number(meanings[column] === right));
+    const error = (shares[right] ?? 1) * (each / total - Number(labels[column] === right));
     for (const first of row) {
       const at = first + column;
       const square = (squares[at] ?? 0) + error * error;

@@ -2,29 +2,33 @@
 //
 //   at status tages til efterretning        at ansøgningen afslås        at klubben får 21.000 kr.
 //             ~~~~~~~~~~~~~~~~~~~~~~ note                  ~~~~~~ refuse            ~~~ do
+
+import type { Ask } from '#extractors/annotations/proposal.ts';
 import type { Lexicon } from '#extractors/languages/lexicon.ts';
 import { fold } from '#extractors/text/folding.ts';
-import { sentencesIn } from '#extractors/text/sentences.ts';
-import { sliceOf } from '#extractors/text/span.ts';
-import type { Outcome } from '#schemas/record.ts';
-import { outcomeIn } from '../decisions/outcome.ts';
 import { actOf, onlySeemsToState } from '../decisions/refusal.ts';
+import { chancesOf } from '../verdicts/model.ts';
+import { askFeatures } from './features.ts';
+import { listedAsk } from './listed.ts';
+import { chosenAsk } from './model.ts';
+import weights from './weights.json' with { type: 'json' };
 
-export type Ask = 'do' | 'refuse' | 'note' | 'recommend' | 'put-off' | 'refer';
-
-const listedAsks: Partial<Record<Outcome, Ask>> = {
-  noted: 'note',
-  recommended: 'recommend',
-  postponed: 'put-off',
-  referred: 'refer',
-  returned: 'refer',
-};
+/** The language that the model has learned. The others go by their word lists. */
+const learned = 'da';
 
 /** `text` is one proposal as printed, with or without its number and lead-in. */
 export function askOf(text: string, lexicon: Lexicon): Ask {
-  const [whole, folded] = [{ start: 0, end: text.length }, fold(text)];
-  const acts = sentencesIn(text, whole, lexicon).flatMap((each) => actOf(sliceOf(folded, each), lexicon) ?? []);
-  if (acts[0] === 'refusing' && !acts.includes('granting') && !acts.includes('mixed')) return 'refuse';
-  const stated = outcomeIn({ layout: { text }, folded, lexicon }, [whole])?.outcome;
-  return (stated && !onlySeemsToState(stated, folded, lexicon) && listedAsks[stated]) || 'do';
+  if (lexicon.language.code !== learned) return listedAsk(text, lexicon);
+  const ask = chosenAsk(chancesOf(askFeatures(text, lexicon), weights));
+  const folded = fold(text);
+  const isFalse =
+    ask === 'refuse' ? onlySeemsToState('rejected', folded, lexicon) : ask === 'note' && grantsToo(folded, lexicon);
+  return isFalse ? 'do' : ask;
+}
+
+/** "at status tages til efterretning, og ~at der frigives 2 mio. kr.~" */
+function grantsToo(folded: string, lexicon: Lexicon): boolean {
+  const { and } = lexicon.language.general;
+  const later = folded.split(new RegExp(`(?<=\\p{L}{5})\\. | (?:${and.join('|')}) `, 'u')).slice(1);
+  return later.some((clause) => actOf(clause, lexicon) === 'granting' && listedAsk(clause, lexicon) !== 'note');
 }

@@ -20,11 +20,11 @@ const zones = [0, 2, 5, 10];
 
 const deciding = perLexicon(({ language }) => listMatcher(language.details.deciding));
 
-const isMark = (word: string): boolean => !/\p{L}/u.test(word);
-const isName = (word = ''): boolean => word.startsWith('^');
+export const isMark = (word: string): boolean => !/\p{L}/u.test(word);
+export const isName = (word = ''): boolean => word.startsWith('^');
 
 /** In lowercase and without brackets, figures or a label. A run of capitalised words becomes `^` and its ending. */
-function wordsOf(sentence: string, lexicon: Lexicon): string[] {
+export function wordsOf(sentence: string, lexicon: Lexicon): string[] {
   const plain = sentence.slice(0, 800).replaceAll(/^.{0,40}?\d\.?:|\([^()]{0,400}\)|(?<=-),/gu, ' ');
   const printed = plain.match(/\p{L}[\p{L}'’-]{0,60}|[,:;]/gu) ?? [];
   const words: string[] = [];
@@ -38,18 +38,23 @@ function wordsOf(sentence: string, lexicon: Lexicon): string[] {
     if (isNamed && isName(words.at(-1))) words.pop();
     words.push((isNamed ? `^${word.slice(-endingLength)}` : word).toLowerCase());
   }
-  return words.slice(0, maxWords);
+  return words;
 }
 
-export function verdictFeatures(sentence: string, lexicon: Lexicon): string[] {
-  const words = wordsOf(sentence, lexicon);
-  const mainEnd = words.findIndex((word, i) => i > 0 && isMark(word) && !isName(words[i - 1]));
+/** A stem beside a negation opens with `!`. */
+export function stemsOf(words: readonly string[], lexicon: Lexicon): string[] {
   const isNegation = (word = ''): boolean => hasPhrase(resultMatchers(lexicon).negations, word);
   const negations = words.flatMap((word, i) => (isNegation(word) ? i : []));
-  const stems = words.map((word, i) => {
+  return words.map((word, i) => {
     const isNegated = negations.some((at) => at !== i && i >= at - 1 && i <= at + 2);
     return isName(word) ? '^' : `${isNegated ? '!' : ''}${word.slice(0, stemLength)}`;
   });
+}
+
+export function verdictFeatures(sentence: string, lexicon: Lexicon): string[] {
+  const words = wordsOf(sentence, lexicon).slice(0, maxWords);
+  const mainEnd = words.findIndex((word, i) => i > 0 && isMark(word) && !isName(words[i - 1]));
+  const stems = stemsOf(words, lexicon);
   const features = stems.flatMap((stem, i) => {
     const pair = `${stems[i - 1] ?? '|'} ${stem}`;
     if (mainEnd >= 0 && i > mainEnd) return [`later ${stem}`, `later ${pair}`];

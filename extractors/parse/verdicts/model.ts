@@ -1,4 +1,4 @@
-// The linear model that says what a sentence of a decision means. `npm run train:verdicts` fits it.
+// The linear model that says what a sentence of a decision means, or what a proposal asks. `npm run train:verdicts` fits both.
 
 /** `motion-lost` and `amendment-carried` settle what members have proposed. `none` is a remark, a reason or dissent. */
 export const meanings = [
@@ -16,12 +16,12 @@ export const meanings = [
 ] as const;
 export type Meaning = (typeof meanings)[number];
 
-/** For each meaning, the weight of each feature. */
-export type Weights = Readonly<Record<Meaning, Readonly<Record<string, number>>>>;
+/** For each label, the weight of each feature. */
+export type Weights = Readonly<Record<string, Readonly<Record<string, number>>>>;
 
-/** The probability of each meaning, in the order of `meanings`. */
+/** The probability of each label, in the order of `weights`. That is the order of the list that it was fitted with. */
 export function chancesOf(features: readonly string[], weights: Weights): number[] {
-  const odds = meanings.map((each) => Math.exp(features.reduce((sum, name) => sum + (weights[each][name] ?? 0), 0)));
+  const odds = Object.values(weights).map((own) => Math.exp(features.reduce((sum, name) => sum + (own[name] ?? 0), 0)));
   const total = odds.reduce((sum, each) => sum + each, 0);
   return odds.map((each) => each / total);
 }
