@@ -30,6 +30,12 @@ it.each<[string, string, Edit[], string]>([
   ['a new result', `${motion}\n${lost}`, [set({ result: 'pass' })], 'rejected → adopted'],
   ['new counts', `${motion}\n${lost}`, [set({ yes: 4, no: 1 })], 'rejected → adopted'],
   ['new counts that lose', `${motion}\n${won}`, [set({ yes: 1, no: 4 })], 'adopted → rejected'],
+  [
+    'new counts that lose a motion that only seems to refuse',
+    `Ek moved that the clerk be authorised to reject late bids.\n${won}`,
+    [set({ yes: 1, no: 4 })],
+    'adopted → rejected',
+  ],
   ['new counts that tie', `${motion}\nVote: 3 in favor, 2 opposed.`, [set({ yes: 2, no: 2 })], 'adopted → unknown'],
   [
     'new counts with the old result',

@@ -5,6 +5,7 @@
 
 import { type DecisionAnnotation, originalOf, passagesOf, restated } from '#extractors/annotations/annotation.ts';
 import { decided } from '#extractors/annotations/outcome-table.ts';
+import { passing } from '#extractors/annotations/proposal.ts';
 import { hull, sharedLength } from '#extractors/annotations/spans.ts';
 import { topicOf } from '#extractors/assemble/topics.ts';
 import type { Segmented } from '#extractors/outline/model.ts';
@@ -87,7 +88,7 @@ function divided(joined: Target, selection: readonly Span[], segmented: Segmente
   const rest = pieces.map((piece) => targetOf({ ...restated(piece, 'correction'), replaces: [] }));
   // "Approved" may follow a proposal to refuse, and a point of the recommendation states no outcome at all.
   const stated = isInText ? outcomeIn(segmented, selection)?.outcome : undefined;
-  const reading = (stated === 'adopted' ? undefined : stated) ?? joined.values.outcome ?? 'unknown';
+  const reading = (passing.has(stated) ? undefined : stated) ?? joined.values.outcome ?? 'unknown';
   return { joined, rest, marked: targetOf(decided(marked, { reading })) };
 }
 

@@ -67,6 +67,7 @@ function proposalAfter(decision: DecisionAnnotation, { before, after }: Change, 
   return {
     ...proposal,
     reading: wasLost && proposal.reading === 'rejected' ? (stated?.outcome ?? 'unknown') : proposal.reading,
+    wording: resultsOf(after).includes('fail') ? undefined : proposal.wording,
     isPlain: stated === null,
     isOpen: needsVote && !isReported,
     votes: resultsOf(after),

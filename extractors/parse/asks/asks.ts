@@ -20,15 +20,15 @@ const learned = 'da';
 export function askOf(text: string, lexicon: Lexicon): Ask {
   if (lexicon.language.code !== learned) return listedAsk(text, lexicon);
   const ask = chosenAsk(chancesOf(askFeatures(text, lexicon), weights));
-  const folded = fold(text);
-  const isFalse =
-    ask === 'refuse' ? onlySeemsToState('rejected', folded, lexicon) : ask === 'note' && grantsToo(folded, lexicon);
-  return isFalse ? 'do' : ask;
+  if (ask === 'do' || ask === 'recommend') return ask;
+  if (ask === 'refuse' && onlySeemsToState('rejected', fold(text), lexicon)) return 'do';
+  return grantsToo(text, ask, lexicon) ? 'do' : ask;
 }
 
-/** "at status tages til efterretning, og ~at der frigives 2 mio. kr.~" */
-function grantsToo(folded: string, lexicon: Lexicon): boolean {
-  const { and } = lexicon.language.general;
-  const later = folded.split(new RegExp(`(?<=\\p{L}{5})\\. | (?:${and.join('|')}) `, 'u')).slice(1);
+/** "at lånet afslås. ~I stedet bevilges et tilskud.~" Within a sentence, the model tells a refusal from a grant itself. */
+function grantsToo(text: string, ask: Ask, lexicon: Lexicon): boolean {
+  const joint = new RegExp(` (?:${lexicon.language.general.and.join('|')}) `, 'u');
+  const sentences = text.split(/(?<=\p{L}{2}\.)\s{1,9}(?=\p{Lu})/u).map(fold);
+  const later = sentences.flatMap((each) => (ask === 'refuse' ? each : each.split(joint))).slice(1);
   return later.some((clause) => actOf(clause, lexicon) === 'granting' && listedAsk(clause, lexicon) !== 'note');
 }

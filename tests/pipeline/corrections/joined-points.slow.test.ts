@@ -17,9 +17,11 @@ const mark = (quote: string, values?: { outcome: 'rejected' }): Edit => ({
   values,
 });
 
-/** Each edit is a correction of its own, made on the record that the earlier ones gave. */
+/** `decision` may be a whole item, from its first label on. Each edit is a correction of its own, made on the record that the earlier ones gave. */
 async function decisionsAfter(decision: string, ...edits: Edit[]) {
-  const pages = itemMinutes('da', `${recommendation}\n!Beslutning\n${decision}`, { metBy: 'Byrådet' });
+  const pages = itemMinutes('da', decision.startsWith('!') ? decision : `${recommendation}\n!Beslutning\n${decision}`, {
+    metBy: 'Byrådet',
+  });
   const { layout } = await segmentPages(pages);
   const inputs: DocumentInput[] = [];
   let { record } = await extractPages(pages);
@@ -99,4 +101,11 @@ it('confirms only the marked point, and leaves a vote with its own point', async
     [false, 1],
     [true, 0],
   ]);
+});
+
+it('keeps a marked point refused where its verdict agrees to a refusal', async () => {
+  const item =
+    '!Indstilling\nForvaltningen indstiller,\n1. at korets ansøgning afslås\n2. at klubbens ansøgning afslås\n!Beslutning\nAd 1. Anbefales.\nAd 2. Anbefales.';
+  const decisions = await decisionsAfter(item, mark('Ad 2. Anbefales.'));
+  expect(decisions.map(({ outcome }) => outcome)).toEqual(['rejected', 'rejected']);
 });
