@@ -9,11 +9,9 @@ import {
   type MoneyItems,
   overruledGrants,
 } from './amounts.ts';
-import { type ItemIndex, openItemIndex } from './business/item-index.ts';
 import type { Tie } from './business/ties.ts';
 import { isInMeeting } from './people/group.ts';
 import { addRepeats, type Match, type Repeats } from './repeats.ts';
-import { rules } from './rules.ts';
 import { dayOrNull, numberOrNull, textOrNull } from './values.ts';
 
 type Row = Record<string, SQLOutputValue>;
@@ -141,7 +139,7 @@ function coverOf(id: string, repeated: ReadonlyMap<string, LeftOut>): Grant | un
 }
 
 function grantOf(row: Row, claim: string | null, items: MoneyItems): Grant[] {
-  const item = items.get(String(row.item));
+  const item = items(String(row.item));
   if (!item || claim === null) return [];
   const ids = { id: String(row.id), decision: String(row.decision), payeeId: textOrNull(row.payee_id) };
   const printed = {
@@ -151,8 +149,6 @@ function grantOf(row: Row, claim: string | null, items: MoneyItems): Grant[] {
   };
   return [{ ...ids, ...printed, item, isCounted: row.excluded === null, isSpent: row.spent === 1 }];
 }
-
-const daysPerIndex = 1_500;
 
 /** Only those that decide something or are in a case. */
 function itemsIn(db: DatabaseSync, scope: string | null): MoneyItems {
@@ -165,26 +161,7 @@ function itemsIn(db: DatabaseSync, scope: string | null): MoneyItems {
       WHERE i.id = ? AND (x.id NOT NULL OR i.case_id NOT NULL) GROUP BY i.id`,
   );
   const items = new Map<string, MoneyItem | undefined>();
-  const get = (id: string): MoneyItem | undefined => {
-    if (!items.has(id)) items.set(id, rows.all(id).map((row) => itemOf(row, scope))[0]);
-    return items.get(id);
-  };
-  let latest: { readonly period: number; readonly index: ItemIndex } | undefined;
-  // The sums come in order of time, and an index keeps all that it has read.
-  const indexFor = (day: number): ItemIndex => {
-    const period = Math.floor(day / daysPerIndex);
-    if (latest?.period !== period) latest = { period, index: openItemIndex(db, scope ?? '') };
-    return latest.index;
-  };
-  return {
-    get,
-    refusalsOf: ({ title, language, day, bodyId }) =>
-      day === null || scope === null
-        ? [].values()
-        : indexFor(day)
-            .withTitle({ title, language }, [day + 1, day + rules.proposalDays])
-            .flatMap((other) => (other.mayRefuse && other.bodyId !== bodyId ? [get(other.id) ?? []].flat() : [])),
-  };
+  return (id) => items.getOrInsertComputed(id, () => rows.all(id).map((row) => itemOf(row, scope))[0]);
 }
 
 const itemOf = (row: Row, scope: string | null): MoneyItem => ({

@@ -2,8 +2,6 @@
 import type { Claim } from '#extractors/assemble/same/claim.ts';
 import { compare, proposalDays } from '#extractors/assemble/same/compare.ts';
 import type { Relation } from '#extractors/assemble/same/pair.ts';
-import { termsOf } from '../facets/terms.ts';
-import { rules } from './rules.ts';
 import { type Titled, titleMatch } from './titles.ts';
 
 /** The values of `amounts.count_reason`. */
@@ -98,13 +96,8 @@ function decidesAfter(item: MoneyItem, later: MoneyItem): boolean {
 /** The sums under one key that another is compared with. */
 export const maxCandidates = 12;
 
-/** The items of one organization. */
-export interface MoneyItems {
-  /** An id always gives the same object. */
-  get(id: string): MoneyItem | undefined;
-  /** At least the ineffective ones that match its title and follow within the time of a proposal. */
-  refusalsOf(item: MoneyItem): IteratorObject<MoneyItem>;
-}
+/** The items of one organization. An id always gives the same object. */
+export type MoneyItems = (id: string) => MoneyItem | undefined;
 
 /**
  * Why a grant is left out, by id, for the items that are wanted. The grants are in order of time. Whatever this reads
@@ -117,8 +110,6 @@ export function overruledGrants(
 ): Map<string, LeftOut> {
   const byItem = Map.groupBy(grants, ({ item }) => item);
   const bySum = Map.groupBy(grants, ({ item, claim }) => `${item.id} ${claim.cents}`);
-  const byCase = Map.groupBy(byItem.keys(), ({ caseId }) => caseId);
-  const sharedCases = new Map([...byCase].filter(([, own]) => own.some(({ bodyId }) => bodyId !== own[0]?.bodyId)));
   const found = new Map<string, LeftOut>();
   for (const [item, own] of byItem) {
     if (!isWanted(item)) continue;
@@ -128,17 +119,8 @@ export function overruledGrants(
     const isAmended = readings?.some((step) =>
       byItem.get(step)?.some(({ claim }) => !bySum.has(`${item.id} ${claim.cents}`)),
     );
-    // Every committee may have an item "Applications", so a matching title is not enough.
-    const isSpecific = termsOf(item.title, item.language).length >= rules.specificTitle;
-    const isOfCase = ({ caseId }: MoneyItem): boolean => caseId !== null && caseId === item.caseId;
-    const isRefused =
-      (isSpecific || item.caseId !== null) &&
-      items
-        .refusalsOf(item)
-        .some((other) => other.isIneffective && decidesAfter(item, other) && (isSpecific || isOfCase(other)));
-    const superiors = (sharedCases.get(item.caseId ?? '') ?? []).filter(
-      (other) => decidesAfter(item, other) && titleMatch(item, other) > 0,
-    );
+    const superiors = steps.filter((step) => decidesAfter(item, step));
+    const isRefused = superiors.findLast(({ isIneffective, hasPassed }) => isIneffective || hasPassed)?.isIneffective;
     for (const grant of own) {
       const equalIn = (others: readonly MoneyItem[]): Grant[] =>
         others.flatMap(({ id }) => bySum.get(`${id} ${grant.claim.cents}`)?.slice(0, maxCandidates) ?? []);
@@ -146,7 +128,7 @@ export function overruledGrants(
         (other) =>
           compare(grant.claim, other.claim, { ...relationOf(grant, other), link: 'reading' }).verdict === 'same',
       );
-      const [superior] = equalIn(superiors).length > 0 ? [] : superiors;
+      const [superior] = equalIn(superiors).length > 0 ? [] : superiors.filter((step) => byItem.has(step));
       // The sum of a measure counts at the last reading that states one, and only if the last reading of all passed.
       if (readings && (last.isIneffective || (!again && isAmended))) found.set(grant.id, { reason: 'not adopted' });
       else if (again) found.set(grant.id, { reason: 'a later meeting grants the same sum in this case', by: again });
@@ -164,6 +146,6 @@ export function overruledGrants(
 /** The item, and those that take up its matter one after the other. */
 function stepsFrom(item: MoneyItem, items: MoneyItems): MoneyItem[] {
   const steps = new Set([item]);
-  for (const { next } of steps) steps.add((next && items.get(next)) || item);
+  for (const { next } of steps) steps.add((next && items(next)) || item);
   return [...steps];
 }

@@ -10,6 +10,7 @@ import { type ItemEdit, isDivided, separatedItems } from './edits/matters.ts';
 import { mostFrequent } from './frequency.ts';
 import { findMentioned, type MeetingOnDay, type Mention } from './item-references.ts';
 import { measureGroups, measureLinks } from './measure-groups.ts';
+import { choicesOf, textLinks } from './same-text.ts';
 import { editedLinks } from './treatment-writing.ts';
 import { textOrNull } from './values.ts';
 
@@ -30,7 +31,8 @@ export function writeCases(
   const steps = items.flatMap(({ id }) => index.stepsFrom(id));
   const { referrals = [], history = [], next = [] } = Object.groupBy(steps, ({ kind }) => kind);
   const edited = editedLinks(index, edits).filter(({ from }) => ids.has(from));
-  const links = [...referrals, ...history, ...edited, ...measureLinks(measureGroups(items)), ...next].filter(
+  const alike = items.flatMap(({ id }) => textLinks(index, id));
+  const links = [...referrals, ...history, ...edited, ...measureLinks(measureGroups(items)), ...next, ...alike].filter(
     ({ from, to }) => !isDivided(separated, from, to),
   );
   const ends = new Set(links.flatMap(({ from, to }) => [from, to]));
@@ -63,6 +65,10 @@ function casesNamedAfter(db: DatabaseSync, scope: string, items: readonly Indexe
   const ids = items.flatMap((item) => [item.id, numberOf(item) ?? []].flat()).map((name) => `${scope}/${name}`);
   return db.prepare('SELECT * FROM cases WHERE id IN (SELECT value FROM json_each(?))').all(JSON.stringify(ids));
 }
+
+/** Returns the ids at the ends of the steps that have changed. */
+export const writeChoices = (index: ItemIndex, items: Iterable<IndexedItem>): string[] =>
+  [...items].flatMap((item) => index.setSteps(item.id, 'text', choicesOf(index, item)));
 
 /** The columns in which the two tables of mentions differ. */
 const mentionTables = {

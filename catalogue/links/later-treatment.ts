@@ -1,13 +1,14 @@
-// Finds the item in which a postponed, referred or recommended matter is taken up again, or a measure is read again.
+// Finds the next step of a matter: it is taken up again, goes on to another body, or its measure is read again.
 import { termsOf } from '../facets/terms.ts';
 import { memoised } from '../memoised.ts';
-import { allDays, type ItemIndex, type Period } from './business/item-index.ts';
+import { allDays, type ItemIndex, itemsOf, type Period } from './business/item-index.ts';
 import { type IndexedItem, inOrder, key, mark, numberOf, type Route, referencesOf } from './business/items.ts';
 import { type ItemLink, unrevisedKey } from './cases.ts';
 import { bodyKey, containsWords, type Found } from './item-references.ts';
 import { measureGroups } from './measure-groups.ts';
 import { sameMeasure } from './measures.ts';
 import { rules } from './rules.ts';
+import { sameWords, textLinks } from './same-text.ts';
 import { areRelated, overlapsTitle, splitAtBody, titleMatch } from './titles.ts';
 
 export type Next = Found & Pick<ItemLink, 'joinsCases'>;
@@ -25,7 +26,7 @@ const isOnRoute = (item: IndexedItem, other: IndexedItem): boolean =>
       (!item.route.isPostponed && item.route.bodies.length === 0)));
 
 /**
- * An item without a route is not pending, and is followed only to another reading. Whatever this reads of other items,
+ * An item without a route is not pending, and is followed only to another reading, or by its text. Whatever this reads of other items,
  * `business/reach.ts` must follow the other way.
  */
 export function treatmentFinder(
@@ -37,7 +38,7 @@ export function treatmentFinder(
   const stemsOf = (item: IndexedItem): ReadonlySet<string> => {
     return stems.getOrInsertComputed(item, () => new Set(termsOf(textOf(item), item.language).map(({ stem }) => stem)));
   };
-  return (item) => {
+  const takenUp = (item: IndexedItem): Next | undefined => {
     const { day, route } = item;
     const none = (reason: string): Next | undefined => route && { item: null, reason };
     if (day === null) return none('the meeting has no date');
@@ -45,14 +46,14 @@ export function treatmentFinder(
     // Two meetings of one day have no known order, but a matter goes from the one that passes it on to the other.
     const isLater = (other: IndexedItem): boolean =>
       other.day !== null &&
-      (other.day > day ||
-        (other.day === day && !!route?.bodies.includes(other.bodyId ?? '') && other.meeting !== item.meeting)) &&
+      !onlyHearsOf(other, item) &&
+      (other.day > day || (other.day === day && isSentTo(item, other) && other.meeting !== item.meeting)) &&
       (route !== undefined || item.reading === 1 || other.reading > Math.max(1, item.reading));
     const numbered = number === null ? [] : inOrder(index.withKey(key.number + number, [day, Infinity]));
     const named = namedWith(index, item);
     const certain = earliest(item, [...named, ...numbered, ...withMeasure(item)].filter(isLater));
     if (certain) {
-      const unnumbered = named.includes(certain) ? 'the minutes link them' : sameMeasure;
+      const unnumbered = named.includes(certain) ? namedByMinutes : sameMeasure;
       return { item: certain.id, reason: numbered.includes(certain) ? 'same case number' : unnumbered };
     }
     const period: Period = [day, day + (route ? rules.returnDays : rules.proposalDays)];
@@ -81,7 +82,45 @@ export function treatmentFinder(
     const byOther = referenced.includes(found) ? 'same number, like title' : 'like title, after the name of a body';
     return { item: found.id, reason: alike.includes(found) ? byTitle : byOther, joinsCases: true };
   };
+  return (item) => {
+    const [own, alike] = [takenUp(item), nextAlike(index, item)];
+    const dayOf = (next?: Next): number => index.get(next?.item ?? '')?.day ?? Infinity;
+    return dayOf(alike) < dayOf(own) ? alike : own;
+  };
 }
+
+/** A recommendation is not settled by a committee on the side that only takes note of it. */
+const onlyHearsOf = (other: IndexedItem, item: IndexedItem): boolean =>
+  item.effect === 'recommends' &&
+  !other.effect &&
+  !other.isGoverning &&
+  !isSameBody(item, other) &&
+  !isSentTo(item, other);
+
+const isSentTo = ({ route }: IndexedItem, { bodyId }: IndexedItem): boolean => !!route?.bodies.includes(bodyId ?? '');
+
+/** The first of the items that its text or the minutes link it with, and that have a say after it. */
+function nextAlike(index: ItemIndex, item: IndexedItem): Next | undefined {
+  const reasons = new Map(textLinks(index, item.id).map(({ to, reason }) => [to, reason]));
+  const named = namedWith(index, item);
+  const follows = (other: IndexedItem): boolean => {
+    const isAbove = !item.isGoverning && !!other.isGoverning;
+    const isAdvice = !item.isGoverning && item.effect === 'recommends';
+    const days = (other.day ?? -Infinity) - (item.day ?? Infinity);
+    if (days < 0 || (days === 0 && !isAbove) || days > rules.proposalDays) return false;
+    const isSure = isAbove || named.includes(other);
+    if (!isSure && reasons.get(other.id) !== sameWords) return false;
+    if (item.effect === undefined) return !item.isGoverning || isSameBody(item, other);
+    if (item.route) return !onlyHearsOf(other, item) && (isAbove || isOnRoute(item, other) || isAdvice);
+    // A decision stands if the council is only told of it, and if another committee decides for its own part.
+    if (item.isGoverning || isSameBody(item, other) || other.effect === undefined) return false;
+    return isSure || other.effect !== 'adopts';
+  };
+  const found = earliest(item, inOrder([...named, ...itemsOf(index, reasons.keys())]).filter(follows));
+  return found && { item: found.id, reason: reasons.get(found.id) ?? namedByMinutes };
+}
+
+const namedByMinutes = 'the minutes link them';
 
 /** The items that its referrals or history name, or that name it. Referrals come first, each in the order of their items. */
 function namedWith(index: ItemIndex, item: IndexedItem): IndexedItem[] {

@@ -97,6 +97,21 @@ export const rules = {
   /** Days within which a title alone identifies a returning matter: an annual meeting may skip a year. */
   returnDays: 800,
   proposalDays,
+  /** Days within which an annual title shows that it recurs. */
+  routineDays: 400,
+  /** Distinct words that two items need for their texts to be compared. */
+  comparedWords: 25,
+  /** A text with fewer may be a stock formula, which it proves by being printed twice. */
+  paperWords: 50,
+  /** Share of their words that makes them one matter, and its margin over the text that recurs at every meeting. */
+  sameWords: 0.5,
+  wordsMargin: 0.05,
+  /** The share within one body, whose next report has most words of the last. */
+  repeatedWords: 0.85,
+  /** The share that confirms a rare title. Unrelated items of one council have about a tenth. */
+  relatedWords: 0.3,
+  /** Of so many words of a title, one may be missing from the other item. */
+  titleWordsPerSlip: 8,
   /** Content words that make a title specific to one matter. */
   specificTitle: 2,
   /** Content words that the text of a standing item needs to have a subject, and the share of them that must recur. */

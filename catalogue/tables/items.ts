@@ -46,7 +46,10 @@ export const items = table({
     mentioned_people: column('json', 'people named in an English item'),
     mentioned_organizations: column('json', 'organizations named in an English item'),
     mentioned_places: column('json', 'places named in an English item'),
-    next_item: link('items', 'the later item that takes up a matter that is pending or has another reading'),
+    next_item: link(
+      'items',
+      'the next step of its matter: it is taken up again, goes on to another body, or has another reading',
+    ),
     next_reason: optional('text', 'why that link was or was not made'),
     reading: optional('integer', '1 for the first reading of a measure, 2 for the second, 3 for a third or final one'),
     confirmed_by: confirmedBy,

@@ -4,15 +4,16 @@ import type { ItemLink } from '../cases.ts';
 import { type IndexedTitle, titleIndex } from '../title-index.ts';
 import { type Titled, titleMatch } from '../titles.ts';
 import { type IndexedItem, key, undated } from './items.ts';
+import { paperReader, type Wording, wordingOf } from './wording.ts';
 
 /** The first and the last day. It leaves out the undated items. */
 export type Period = readonly [number, number];
 
 export const allDays: Period = [undated + 1, Infinity];
 
-/** A link that follows from a row of `referrals` or `history`, or from an item's next treatment. */
+/** A link that follows from a row of `referrals` or `history`, or from an item's text or next treatment. */
 export interface Step extends ItemLink {
-  readonly kind: 'referrals' | 'history' | 'next';
+  readonly kind: 'referrals' | 'history' | 'text' | 'next';
 }
 
 export interface ItemIndex {
@@ -24,6 +25,7 @@ export interface ItemIndex {
   titlesLike(titled: Titled): readonly IndexedTitle[];
   /** In no order. */
   withTitle(titled: Titled, period: Period): IteratorObject<IndexedItem>;
+  wordingOf(item: IndexedItem): Wording;
   /** Each kind in its order. */
   stepsFrom(id: string): Step[];
   /** Those from it and those to it. */
@@ -42,6 +44,7 @@ export function openItemIndex(db: DatabaseSync, scope: string): ItemIndex {
   const items = new Map<string, IndexedItem | undefined>();
   const lists = new Map<string, { day: number; item: string }[]>();
   const titles = titleIndex(db, scope);
+  const [wordings, paperOf] = [new Map<IndexedItem, Wording>(), paperReader(db)];
   const get = (id: string): IndexedItem | undefined => {
     if (items.has(id)) return items.get(id);
     const found: IndexedItem | null = JSON.parse(String(item.get(id)?.item ?? null));
@@ -69,6 +72,7 @@ export function openItemIndex(db: DatabaseSync, scope: string): ItemIndex {
         .values()
         .filter((other) => titleMatch(titled, other) > 0)
         .flatMap(({ id }) => withKey(key.title + id, period)),
+    wordingOf: (item) => wordings.getOrInsertComputed(item, () => wordingOf(paperOf(item))),
     ...stepsIn(db),
   };
 }

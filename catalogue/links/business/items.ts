@@ -40,9 +40,14 @@ export interface IndexedItem extends Treatment {
   readonly bodies?: readonly (string | null)[] | undefined;
   /** Set if it is pending. */
   readonly route?: Route | undefined;
-  /** True if one of its decisions took no effect. */
-  readonly mayRefuse?: true | undefined;
-  /** Those that follow from its mentions, decisions, sums and edits. */
+  /** What its decisions do to the matter. Unset if they only take note, or if it has none. */
+  readonly effect?: 'recommends' | 'defers' | 'adopts' | 'refuses' | undefined;
+  /** True if it is the meeting's own business, such as its agenda or its chair. */
+  readonly isFormal?: true | undefined;
+  readonly isClosed?: true | undefined;
+  /** True if its body is the council or the board. */
+  readonly isGoverning?: true | undefined;
+  /** Those that follow from its text, mentions, decisions, sums and edits. */
   readonly keys: readonly string[];
   /** Whatever else its decisions and sums take from other rows. It is only compared. */
   readonly context?: unknown;
@@ -62,6 +67,8 @@ export const key = {
   /** One of its sums is found under the rest of the key, or looks for others under it. */
   sum: 'sum ',
   seeks: 'seeks ',
+  /** As in `phraseKeysOf`. */
+  phrase: 'phrase ',
   /** The index of an edit that names it. */
   edit: 'edit ',
 } as const;

@@ -1,6 +1,7 @@
 // Finds the items whose links may change with other items. It mirrors what the linking reads, so change both together.
 
 import { rules } from '../rules.ts';
+import { around, sharingPhrase } from '../same-text.ts';
 import type { IndexedTitle } from '../title-index.ts';
 import { overlapsTitle, splitAtBody, titleMatch } from '../titles.ts';
 import { allDays, type ItemIndex, type Period } from './item-index.ts';
@@ -14,6 +15,16 @@ const longestWait = Math.max(rules.returnDays, proposalDays);
 /** The items that have one of the keys. */
 export function* withKeys(index: ItemIndex, keys: Iterable<string>): Generator<IndexedItem> {
   for (const name of new Set(keys)) yield* index.withKey(name);
+}
+
+/** The items whose choices may depend on one of these versions of items. Some are named more than once. */
+export function* choicesReached(index: ItemIndex, versions: readonly IndexedItem[]): Generator<IndexedItem> {
+  for (const item of versions) {
+    const { day } = item;
+    if (day === null || item.isFormal) continue;
+    yield* sharingPhrase(index, item, day);
+    for (const { id } of index.titlesLike(item)) yield* index.withKey(key.title + id, around(day, rules.routineDays));
+  }
 }
 
 /** The items whose next treatment may depend on one of these versions of items. Some are named more than once. */
@@ -79,14 +90,4 @@ export function withConnected(index: ItemIndex, seeds: Items): Set<IndexedItem> 
     for (const { from, to } of index.stepsOf(item.id)) items.add(index.get(from === item.id ? to : from) ?? item);
   }
   return items;
-}
-
-/** The items with sums that one of these versions may refuse. */
-export function* sumsRefused(index: ItemIndex, versions: readonly IndexedItem[]): Generator<IndexedItem> {
-  for (const item of versions) {
-    const { day, bodyId, mayRefuse } = item;
-    if (day === null || !mayRefuse) continue;
-    for (const { id } of index.titlesLike(item))
-      yield* index.withKey(key.title + id, [day - proposalDays, day]).filter((other) => other.bodyId !== bodyId);
-  }
 }

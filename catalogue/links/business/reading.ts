@@ -1,12 +1,14 @@
 // Reads the items of a document from the catalogue's tables, as they are indexed.
 import type { DatabaseSync } from 'node:sqlite';
-import { adopted, ineffective, sqlList } from '#catalogue/outcomes.ts';
+import { adopted, deferred, sqlList } from '#catalogue/outcomes.ts';
+import { isGoverning } from '../bodies/name-similarity.ts';
 import { type ItemEdit, separatedItems } from '../edits/matters.ts';
 import { isInMeeting } from '../people/group.ts';
 import { wideKeysOf } from '../repeats.ts';
 import { dayOrNull, textOrNull } from '../values.ts';
 import { type IndexedItem, key, mark } from './items.ts';
 import { routeReader } from './routes.ts';
+import { paperReader, phraseKeysOf } from './wording.ts';
 
 const ofMeeting = (table: string, alias: string): string =>
   `meetings m CROSS JOIN ${table} ${alias} ON ${isInMeeting(alias)}`;
@@ -25,25 +27,32 @@ const sumsSql = `SELECT x.item, a.payee_id, a.currency, c.claim FROM ${ofMeeting
   CROSS JOIN decisions x ON x.id = a.decision CROSS JOIN link_claims c ON c.amount = a.id
   WHERE m.id = ? AND (+x.outcome IN ${sqlList(adopted)} OR a.spent) ORDER BY a.id`;
 
+const effectSql = `(SELECT CASE WHEN max(outcome = 'recommended') THEN 'recommends' WHEN max(outcome IN ${sqlList(deferred)}) THEN 'defers'
+  WHEN max(outcome IN ${sqlList([...adopted, 'elected'])}) THEN 'adopts' WHEN max(outcome IN ('rejected', 'withdrawn')) THEN 'refuses' END
+  FROM decisions WHERE item = i.id)`;
+
 /** The reader returns none if the document is gone, is superseded or has no scope. */
 export function itemReader(db: DatabaseSync, edits: readonly ItemEdit[]): (document: string) => IndexedItem[] {
   const meetings = db.prepare(
-    `SELECT m.scope, m.meeting_key, m.date, m.body, m.body_id, d.language FROM meetings m JOIN documents d ON d.id = m.id
+    `SELECT m.scope, m.meeting_key, m.date, m.body, m.body_id, m.organization, d.language FROM meetings m JOIN documents d ON d.id = m.id
       WHERE m.id = ? AND m.preferred AND m.scope NOT NULL`,
   );
   const items = db.prepare(
-    `SELECT id, position, number, title, case_number, reading, measure,
-        EXISTS (SELECT 1 FROM decisions WHERE item = i.id AND +outcome IN ${sqlList(ineffective)}) AS may_refuse
+    `SELECT id, position, number, title, case_number, reading, measure, closed, ${effectSql} AS effect,
+        (SELECT min(record_kind = 'procedure') FROM decisions WHERE item = i.id) AS is_formal
       FROM items i WHERE meeting = ?`,
   );
   const [routes, separated, detailsIn] = [routeReader(db), separatedItems(edits), detailReader(db, edits)];
+  const paperOf = paperReader(db);
   return (document) => {
     const meeting = meetings.get(document);
     if (meeting === undefined) return [];
     const [scope, bodyId] = [String(meeting.scope), textOrNull(meeting.body_id)];
     const [pending, detailsOf] = [routes.routesIn(scope, document, bodyId), detailsIn(document)];
     const bodies = routes.jointBodies(scope, String(meeting.meeting_key));
+    const governs = isGoverning(textOrNull(meeting.body) ?? '', textOrNull(meeting.organization));
     return items.all(document).map((row) => {
+      const phrases = row.is_formal ? [] : phraseKeysOf(paperOf({ id: String(row.id), title: String(row.title) }));
       const details = detailsOf(String(row.id));
       const context = details.flatMap((each) => each.context ?? []);
       return {
@@ -63,9 +72,12 @@ export function itemReader(db: DatabaseSync, edits: readonly ItemEdit[]): (docum
         reading: Number(row.reading),
         measure: textOrNull(row.measure),
         route: pending.get(row.id),
-        mayRefuse: row.may_refuse === 1 || undefined,
+        effect: (row.effect ?? undefined) as IndexedItem['effect'],
+        isFormal: row.is_formal === 1 || undefined,
+        isClosed: row.closed === 1 || undefined,
+        isGoverning: governs || undefined,
         separated: separated.get(String(row.id)),
-        keys: [...new Set(details.flatMap((each) => each.keys))],
+        keys: [...new Set(details.flatMap((each) => each.keys)), ...phrases.map((hash) => key.phrase + hash)],
         context: context.length > 0 ? context : undefined,
       };
     });

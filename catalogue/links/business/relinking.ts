@@ -1,7 +1,7 @@
 // Relinks the items, readings and sums that share a key with a change, one scope at a time.
 import type { DatabaseSync } from 'node:sqlite';
 import { countSums } from '../amount-writing.ts';
-import { writeCases, writeMentions } from '../case-writing.ts';
+import { writeCases, writeChoices, writeMentions } from '../case-writing.ts';
 import { type ItemEdit, itemEdits } from '../edits/matters.ts';
 import type { LinkEdit } from '../edits/repository.ts';
 import { writePassages } from '../passage-writing.ts';
@@ -9,7 +9,7 @@ import { writeTreatments } from '../treatment-writing.ts';
 import { type ItemChanges, indexItems } from './changes.ts';
 import { type ItemIndex, itemsOf, openItemIndex } from './item-index.ts';
 import { caseKeysOf, type IndexedItem, key, keysWith, mark } from './items.ts';
-import { treatmentsReached, withConnected, withKeys } from './reach.ts';
+import { choicesReached, treatmentsReached, withConnected, withKeys } from './reach.ts';
 import { writeAllSums, writeChangedSums } from './sums.ts';
 
 /** Items that are linked with one index, which keeps all that they read. */
@@ -72,6 +72,7 @@ function linkScope(db: DatabaseSync, scope: string, edits: readonly ItemEdit[]):
   inBatches(idsOf(`${starting(key.mention)} GROUP BY item ORDER BY day`), (index, items) =>
     writeMentions(db, scope, index, items),
   );
+  inBatches(idsOf(`${starting(key.title)} ORDER BY day`), writeChoices);
   const followed = new Set(
     idsOf(`${keyed(`key IN ('${mark.followed}', '${mark.edited}')`)}
       UNION ${having(`i.next_reason NOT NULL OR ${hasStep}`)} ORDER BY day`),
@@ -105,9 +106,10 @@ function linkChanges(db: DatabaseSync, scope: string, changes: ItemChanges, edit
   const touched = itemsOf(index, [...versions.map(({ id }) => id), ...neighbours]);
   const dates = versions.flatMap(({ date }) => (date === null ? [] : key.mention + date));
   const mentioned = itemsOf(index, writeMentions(db, scope, index, new Set([...touched, ...withKeys(index, dates)])));
-  const waiting = new Set([...touched, ...mentioned, ...treatmentsReached(index, versions)]);
+  const chosen = itemsOf(index, writeChoices(index, new Set([...touched, ...choicesReached(index, versions)])));
+  const waiting = new Set([...touched, ...mentioned, ...chosen, ...treatmentsReached(index, versions)]);
   const treated = itemsOf(index, writeTreatments(db, index, waiting, edits));
-  const seeds = [...touched, ...mentioned, ...treated, ...withKeys(index, versions.flatMap(caseKeysOf))];
+  const seeds = [...touched, ...mentioned, ...chosen, ...treated, ...withKeys(index, versions.flatMap(caseKeysOf))];
   const connected = [...withConnected(index, seeds)];
   writeCases(db, scope, index, connected, edits, versions);
   const measures = [...versions, ...connected].flatMap((item) => keysWith(item, key.passage));

@@ -3,10 +3,8 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { contractDays } from '#extractors/assemble/same/compare.ts';
 import { countSums } from '../amount-writing.ts';
-import { titleMatch } from '../titles.ts';
 import { type ItemIndex, itemsOf } from './item-index.ts';
 import { type IndexedItem, key, keysWith, undated } from './items.ts';
-import { sumsRefused } from './reach.ts';
 import { changedEnds, tiesIn } from './ties.ts';
 
 /** When so many items have been read, the change reaches most of its organization, which is read faster as a whole. */
@@ -27,18 +25,15 @@ export function writeChangedSums(
   versions: readonly IndexedItem[],
   connected: readonly IndexedItem[],
 ): void {
-  const [ties, related] = [tiesIn(db, scope), relatedFinder(db, index)];
+  const [ties, laterSteps] = [tiesIn(db, scope), stepFinder(db)];
   const reachedBy = (ids: readonly string[]): string[] => {
     const tied = ties.withTied(ids);
     return [...tied, ...idsOf(compared(index, itemsOf(index, tied), 'later'))];
   };
-  let open = new Set([
-    ...reachedBy(idsOf([...versions, ...connected])),
-    ...idsOf([...compared(index, versions, 'later'), ...sumsRefused(index, versions)]),
-  ]);
+  let open = new Set([...reachedBy(idsOf([...versions, ...connected])), ...idsOf(compared(index, versions, 'later'))]);
   for (let read = 0; ;) {
     const items = itemsOf(index, open).filter((item) => keysWith(item, key.sum).length > 0);
-    const all = ties.withTied([...open, ...idsOf([...compared(index, items, 'earlier'), ...items.flatMap(related)])]);
+    const all = ties.withTied([...open, ...idsOf(compared(index, items, 'earlier')), ...items.flatMap(laterSteps)]);
     read += all.size;
     if (read > maxRead) break;
     const counted = countSums(db, scope, { open, others: all.difference(open), ties: ties.from(all.difference(open)) });
@@ -67,27 +62,11 @@ function compared(index: ItemIndex, items: readonly IndexedItem[], side: 'earlie
   return found;
 }
 
-/** Returns a search for the later readings of an item, and for the items in which another body decides its matter. */
-function relatedFinder(db: DatabaseSync, index: ItemIndex): (item: IndexedItem) => IndexedItem[] {
+/** Returns a search for the ids of an item and its later steps. */
+function stepFinder(db: DatabaseSync): (item: IndexedItem) => string[] {
   const later = db.prepare(
     `WITH RECURSIVE chain(id) AS (SELECT ? UNION SELECT next_item FROM chain JOIN items USING (id) WHERE next_item NOT NULL)
       SELECT id FROM chain`,
   );
-  const inCase = db.prepare(
-    `SELECT DISTINCT i.id FROM items own CROSS JOIN items i ON i.case_id = own.case_id CROSS JOIN decisions x ON x.item = i.id
-      CROSS JOIN amounts a ON a.decision = x.id WHERE own.id = ?`,
-  );
-  return (item) => {
-    const [steps = [], others = []] = [later, inCase].map((rows) =>
-      itemsOf(
-        index,
-        Array.from(rows.all(item.id), ({ id }) => String(id)),
-      ),
-    );
-    const isAlike = (other: IndexedItem): boolean => titleMatch(item, other) > 0 || titleMatch(other, item) > 0;
-    return [
-      ...(steps.some(({ reading }) => reading > 0) ? steps : []),
-      ...others.filter((other) => other.bodyId !== item.bodyId && isAlike(other)),
-    ];
-  };
+  return (item) => Array.from(later.all(item.id), ({ id }) => String(id));
 }

@@ -1,0 +1,142 @@
+// Finds the items that handle the same matter, by their words or by a rare title.
+//
+//   Harbour Committee, 4 March   Mooring fees 2025   "The fees have not changed since …"   Recommended
+//   Council, 25 March            Mooring fees 2025   "The fees have not changed since …"   Adopted
+//
+// Each item chooses the most similar one of every other body, and of its own body's earlier and later meetings. Two that
+// choose each other are linked, so a report of this quarter is not joined to that of the last.
+import { termsOf } from '../facets/terms.ts';
+import { bodyNouns } from './bodies/name-similarity.ts';
+import type { ItemIndex, Period } from './business/item-index.ts';
+import { type IndexedItem, inOrder, key, keysWith, numberOf } from './business/items.ts';
+import { sharedWords, type Wording, wordingOf } from './business/wording.ts';
+import { type ItemLink, unrevisedKey } from './cases.ts';
+import { nameWords } from './names.ts';
+import { rules } from './rules.ts';
+import { titleMatch } from './titles.ts';
+
+type Index = Pick<ItemIndex, 'withKey' | 'withTitle' | 'wordingOf'>;
+
+/** Each day between two items weighs like this much of their text, so that the nearer of two equal ones is chosen. */
+const costOfDay = 0.002;
+
+export const around = (day: number, days: number): Period => [day - days, day + days];
+
+export const sharingPhrase = (index: Index, item: IndexedItem, day: number): IndexedItem[] =>
+  keysWith(item, key.phrase).flatMap((name) => [...index.withKey(name, around(day, rules.proposalDays))]);
+
+/** Whatever this reads of other items, `business/reach.ts` must follow the other way. */
+export function choicesOf(index: Index, item: IndexedItem): ItemLink[] {
+  const { day } = item;
+  if (day === null || item.bodyId === null || item.isFormal) return [];
+  const daysTo = (other: IndexedItem): number => Math.abs(Number(other.day) - day);
+  const titled = [...index.withTitle(item, around(day, rules.routineDays))].filter(({ isFormal }) => !isFormal);
+  const near = new Set([item, ...titled.filter((other) => daysTo(other) <= rules.proposalDays)]);
+  for (const other of sharingPhrase(index, item, day)) near.add(other);
+  const possible = inOrder([...near].filter((other) => mayBeOneMatter(item, other)));
+  if (possible.length === 0) return [];
+  const similarities = new Map([...near].map((other) => [other, similarityOf(index, item, other)]));
+  const series = index.wordingOf(item).length < rules.paperWords ? 2 : rules.series;
+  const [standing, isRare] = [standingSimilarity(similarities, series), !recurs(item, titled, series)];
+  const scored = possible.flatMap((other) => {
+    const similarity = similarities.get(other);
+    const byWords =
+      similarity !== undefined &&
+      similarity > standing + rules.wordsMargin &&
+      hasSameWords(index, item, other, similarity);
+    const byTitle = isRare && titled.includes(other) && isTitleEnough(item, other, similarity);
+    const score = (similarity ?? titleMatch(item, other)) - costOfDay * daysTo(other);
+    return byWords || byTitle ? [{ other, score, reason: byWords ? sameWords : 'the same rare title' }] : [];
+  });
+  const groups = Map.groupBy(scored, ({ other }) =>
+    other.bodyId === item.bodyId ? Number(other.day) > day : other.bodyId,
+  );
+  return Array.from(groups.values(), (own) => {
+    const { other, reason } = own.reduce((best, each) => (each.score > best.score ? each : best));
+    return { from: item.id, to: other.id, reason };
+  });
+}
+
+export const sameWords = 'mostly the same words';
+
+/** The links from an item to those that have chosen it too. */
+export function textLinks(index: ItemIndex, id: string): ItemLink[] {
+  const choices = index.stepsOf(id).filter(({ kind }) => kind === 'text');
+  const choosing = new Set(choices.map(({ from }) => from));
+  return choices.filter(({ from, to }) => from === id && choosing.has(to));
+}
+
+function mayBeOneMatter(item: IndexedItem, other: IndexedItem): boolean {
+  const [own, others] = [numberOf(item), numberOf(other)];
+  return (
+    other.bodyId !== null &&
+    (other.bodyId !== item.bodyId || other.day !== item.day) &&
+    other.meeting !== item.meeting &&
+    other.separated === item.separated &&
+    (own === null || others === null || unrevisedKey(own) === unrevisedKey(others)) &&
+    (item.measure === null || other.measure === null || item.measure === other.measure)
+  );
+}
+
+/** The Jaccard index of their words. Undefined if one has too few. */
+function similarityOf(index: Index, item: IndexedItem, other: IndexedItem): number | undefined {
+  const [own, others] = [index.wordingOf(item), index.wordingOf(other)];
+  if (Math.min(own.length, others.length) < rules.comparedWords) return undefined;
+  const shared = sharedWords(own, others);
+  return shared / (own.length + others.length - shared);
+}
+
+/** A postponed item comes back with its text, which does not make that a standing one. */
+const byBody = (items: Iterable<IndexedItem>): IndexedItem[][] => [
+  ...Map.groupBy(
+    [...items].filter(({ effect }) => effect !== 'defers'),
+    ({ bodyId }) => bodyId,
+  ).values(),
+];
+
+/** How much of an item's text one body prints at a series of meetings. That much proves nothing. */
+function standingSimilarity(similarities: ReadonlyMap<IndexedItem, number | undefined>, series: number): number {
+  const levels = byBody(similarities.keys()).map((own) => {
+    const meetings = [...Map.groupBy(own, ({ meeting }) => meeting).values()];
+    const best = meetings.map((items) => Math.max(...items.map((each) => similarities.get(each) ?? 0)));
+    return best.sort((one, other) => other - one)[series - 1] ?? 0;
+  });
+  return Math.max(0, ...levels);
+}
+
+/** True if any body has the title at a series of meetings, or the item's own body has it in another year. */
+function recurs(item: IndexedItem, titled: readonly IndexedItem[], series: number): boolean {
+  const isAnnual = (other: IndexedItem): boolean =>
+    other.bodyId === item.bodyId && Math.abs(Number(other.day) - Number(item.day)) > rules.proposalDays;
+  return byBody(titled).some((own) => new Set(own.map(({ meeting }) => meeting)).size >= series || own.some(isAnnual));
+}
+
+/** Two papers on one template differ in their titles: neither mentions the other's street or applicant. */
+function hasSameWords(index: Index, item: IndexedItem, other: IndexedItem, similarity: number): boolean {
+  const isNamedIn = ({ title }: IndexedItem, text: Wording): boolean => {
+    const words = wordingOf(title);
+    return words.length - sharedWords(words, text) <= Math.floor(words.length / rules.titleWordsPerSlip);
+  };
+  return (
+    similarity >= (item.bodyId === other.bodyId ? rules.repeatedWords : rules.sameWords) &&
+    !(namesAnotherBody(item, other) && namesAnotherBody(other, item)) &&
+    (isNamedIn(item, index.wordingOf(other)) || isNamedIn(other, index.wordingOf(item)))
+  );
+}
+
+/** Each committee may get its own edition of a paper: "Budget of the Harbour Committee". */
+function namesAnotherBody(item: IndexedItem, other: IndexedItem): boolean {
+  const own = nameWords(item.title);
+  const added = new Set(own).difference(new Set(nameWords(other.title)));
+  // The noun may be a word by itself, which both titles then have.
+  return bodyNouns(own.filter((word, at) => added.has(word) || added.has(own[at - 1] ?? ''))).length > 0;
+}
+
+/** Every committee may have its "Applications" or "Work programme", and a closed item may have a stock title. */
+function isTitleEnough(item: IndexedItem, other: IndexedItem, similarity: number | undefined): boolean {
+  if (item.isClosed || other.isClosed || item.bodyId === other.bodyId) return false;
+  if (numberOf(item) !== null && numberOf(other) !== null) return true;
+  if (similarity !== undefined) return similarity >= rules.relatedWords;
+  const terms = Math.min(...[item, other].map(({ title, language }) => termsOf(title, language).length));
+  return terms >= rules.specificTitle + Number(item.isGoverning === other.isGoverning);
+}
