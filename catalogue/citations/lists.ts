@@ -128,6 +128,7 @@ function decisionRow(db: DatabaseSync, row: ListedDecision): object {
   return {
     ...{ id, ...sourceOf(db, id), title, ...facts(db, 'decisions', 'id = ?1', id)[0] },
     ...{ topic, measure, rejection, divided, closed },
+    matter: row.matter?.status === 'final' ? null : row.matter,
     votes: row.votes.map(({ yes, no, abstain, result, unanimous, doubtful }) => ({
       ...{ yes, no, abstain: abstain || null, result, unanimous, doubtful },
     })),

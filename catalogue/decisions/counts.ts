@@ -150,6 +150,7 @@ export function facetsOf(
     opposedBy: person('opposedBy'),
     abstainedBy: person('abstainedBy'),
     missedBy: person('missedBy'),
+    final: flagged('final'),
     divided: flagged('divided'),
     withAttachments: flagged('withAttachments'),
     closed: flagged('closed'),

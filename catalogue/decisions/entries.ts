@@ -6,7 +6,9 @@ import { generationOf } from '../database.ts';
 import { revisionOf } from '../live/snapshot.ts';
 import { type ReadRows, rowsIn, type Within } from './extent.ts';
 import type { FlagFilter, MeasureKind } from './filter-names.ts';
+import { type MatterSource, matterColumns, matterFinder } from './matters.ts';
 import { type Participants, participantFinder } from './participants.ts';
+import type { Matter } from './schema.ts';
 import { type DecisionVotes, hadTwoSides, voteFinder } from './votes.ts';
 
 export interface Entry extends Participants, DecisionVotes, Readonly<Record<FlagFilter, boolean>> {
@@ -21,6 +23,7 @@ export interface Entry extends Participants, DecisionVotes, Readonly<Record<Flag
   readonly topic: Topic | null;
   readonly measure: string | null;
   readonly measureKind: MeasureKind | null;
+  readonly matter: Matter | null;
   /** The largest of its sums. */
   readonly sum: number | null;
   readonly currency: string | null;
@@ -28,8 +31,7 @@ export interface Entry extends Participants, DecisionVotes, Readonly<Record<Flag
   readonly payees: readonly string[];
 }
 
-interface Row
-  extends Pick<Entry, 'id' | 'item' | 'date' | 'scope' | 'kind' | 'outcome' | 'topic' | 'measure' | 'measureKind'> {
+interface Row extends MatterSource, Pick<Entry, 'id' | 'date' | 'scope' | 'topic' | 'measure' | 'measureKind'> {
   readonly document: string;
   readonly meeting: string;
   readonly present: string | null;
@@ -43,7 +45,7 @@ interface Row
 
 const rowsSql = (
   within: Within,
-): string => `SELECT x.id, x.item, x.kind, x.outcome, x.votes, x.uncertain, x.confirmed_by = 'person' AS confirmed,
+): string => `SELECT x.id, ${matterColumns}, x.votes, x.uncertain, x.confirmed_by = 'person' AS confirmed,
   x.topic, x.measure, x.measure_kind AS measureKind,
   x.dissent <> '[]' AS hasDissent, i.closed, i.present, m.id AS document, m.meeting_key AS meeting, m.date, m.scope,
   EXISTS (SELECT 1 FROM attachments WHERE item = i.id) AS withAttachments
@@ -72,7 +74,7 @@ export function entriesOf(db: DatabaseSync): readonly Entry[] {
 export function readEntries(db: DatabaseSync, documents?: readonly string[]): Entry[] {
   const read = rowsIn(db, documents);
   const [votesOf, participantsOf] = [voteFinder(read), participantFinder(db, read)];
-  const bodies = bodiesByDocument(read);
+  const [bodies, matterOf] = [bodiesByDocument(read), matterFinder(db)];
   const ascending = read<{ decision: string; value: number; currency: string | null; payee: string | null }>(
     (within) =>
       `SELECT decision, value, currency, payee_id AS payee FROM amounts
@@ -82,7 +84,7 @@ export function readEntries(db: DatabaseSync, documents?: readonly string[]): En
   return read<Row>(rowsSql).map((row) => {
     const { votes, deciding } = votesOf(row);
     const sums = amounts.get(row.id) ?? [];
-    const sum = sums.at(-1);
+    const [sum, matter] = [sums.at(-1), matterOf(row)];
     return {
       id: row.id,
       item: row.item,
@@ -94,6 +96,8 @@ export function readEntries(db: DatabaseSync, documents?: readonly string[]): En
       topic: row.topic,
       measure: row.measure,
       measureKind: row.measureKind,
+      matter,
+      final: matter?.status === 'final',
       sum: sum?.value ?? null,
       currency: sum?.currency ?? null,
       payees: [...new Set(sums.flatMap(({ payee }) => payee ?? []))],

@@ -12,7 +12,7 @@ export type Role = (typeof personFilters)[PersonFilter];
 export const personFilterNames = Object.keys(personFilters) as PersonFilter[];
 
 /** The filters that are true or false. */
-export const flagFilters = ['divided', 'withAttachments', 'closed', 'confirmed', 'uncertain'] as const;
+export const flagFilters = ['final', 'divided', 'withAttachments', 'closed', 'confirmed', 'uncertain'] as const;
 export type FlagFilter = (typeof flagFilters)[number];
 
 export const measureKinds = ['ordinance', 'resolution'] as const;

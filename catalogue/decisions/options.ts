@@ -67,6 +67,7 @@ export const decisionFilters = z.strictObject({
     .regex(/^[a-z]{3}$/i, 'must be a code such as DKK or USD')
     .optional()
     .describe('of its largest sum'),
+  final: flag('business that was the last word found on its matter'),
   divided: flag('decisions that were not unanimous'),
   withAttachments: flag('decisions whose item lists attachments'),
   closed: flag('decisions that were closed to the public'),

@@ -32,6 +32,21 @@ const sum = z.object({
   period: z.enum(['month', 'year']).nullable().describe('set if it is a price for each such period'),
 });
 
+const matter = z.object({
+  status: z
+    .enum(['final', 'later', 'pending'])
+    .describe('final: no later step was found; later: a later step settled it; pending: a decision is still to come'),
+  later: z
+    .object({
+      ...{ item: z.string(), document: z.string(), page: z.int(), date: optionalText, body: optionalText },
+      outcome: outcome.nullable().describe('null if it has none, several, or an uncertain one'),
+    })
+    .nullable()
+    .describe('the last later step that was found; null does not mean that there was none'),
+  awaits: optionalText.describe('the body that a pending matter is to go to, if the minutes name it'),
+});
+export type Matter = z.infer<typeof matter>;
+
 export const listedDecision = z.object({
   id: z.string().describe('document id, a full stop, and the id in the record'),
   text: z.string().describe('as printed'),
@@ -48,6 +63,7 @@ export const listedDecision = z.object({
     .enum(rejections)
     .nullable()
     .describe('if it is rejected: the motion failed, or the body decided to refuse'),
+  matter: matter.nullable().describe('what became of it; null for procedure, most steps, and what a user has settled'),
   uncertain: z.boolean().describe('true if the outcome may be misread'),
   confirmed: z.boolean().describe('true if a person has confirmed it'),
   divided: z.boolean().describe('true if the minutes show that it was not unanimous'),
@@ -113,6 +129,7 @@ const decisionFacets = z.object({
   ...{ body: choices, kind: choices, outcome: choices, currency: choices, payee: choices },
   ...{ topic: choices.describe('empty if the archive has no topics'), measure: choices },
   ...{ movedBy: choices, opposedBy: choices, abstainedBy: choices, missedBy: choices },
+  final: z.int(),
   ...{ divided: z.int(), withAttachments: z.int(), closed: z.int(), confirmed: z.int(), uncertain: z.int() },
 });
 export type DecisionFacets = z.infer<typeof decisionFacets>;

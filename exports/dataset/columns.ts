@@ -87,6 +87,11 @@ const ofDecision: Columns = {
   later_date: from('l.date', optional('date', 'of that step')),
   later_body: from('l.body', optional('text', 'which took that step')),
   later_outcome: from('l.outcome', optional('text', 'of that step; null if it has none, several, or an uncertain one')),
+  matter_status: from(
+    'l.status',
+    optional('text', '`final` if no later step was found, `later` if one settled it, or `pending`; null for procedure'),
+  ),
+  awaits: from('l.awaits', optional('text', 'the body that a pending matter is to go to')),
 };
 
 const withHeading = (owner: string): string => `JOIN headings h ON h.document = ${owner}`;
@@ -106,7 +111,7 @@ const changes: Readonly<Record<string, (own: Columns) => Partial<DatasetTable>>>
   decisions: (own) => ({
     columns: { id: own.id as DatasetColumn, ...ofMeeting, ...ofItem, ...own, ...ofDecision, ...ofSource },
     from: `decisions t ${withItem} JOIN deciding_votes v ON v.decision = t.id LEFT JOIN counted_sums c ON c.decision = t.id
-      LEFT JOIN last_steps l ON l.case_id = i.case_id AND (l.date > h.date OR l.id = i.next_item) WHERE h.preferred`,
+      JOIN matters l ON l.decision = t.id WHERE h.preferred`,
   }),
   amounts: (own) => ({
     note: `${amounts.note} One without a decision has been counted or left out by a person.`,

@@ -2,6 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { rowsOf } from '#catalogue/check-up/rows.ts';
 import { rowsIn } from '#catalogue/decisions/extent.ts';
+import { type MatterSource, matterColumns, matterFinder } from '#catalogue/decisions/matters.ts';
 import { hadTwoSides, voteFinder } from '#catalogue/decisions/votes.ts';
 import { shownBodyName } from '#catalogue/tables/meeting-bodies.ts';
 import { money, payeeName } from '#catalogue/tables/sums.ts';
@@ -12,20 +13,8 @@ const headingsSql = `CREATE TEMP TABLE headings AS
     m.body_id, m.date, m.preferred, m.part, d.name AS file, d.source_url
   FROM json_each(?) l JOIN meetings m ON m.id = l.key JOIN documents d ON d.id = m.id LEFT JOIN bodies b ON b.id = m.body_id`;
 
-/** Procedure and steps, such as amendments, count only where there is no other decision. */
-const outcomeOfItem = `(SELECT iif(count(DISTINCT outcome) = 1 AND NOT max(uncertain), nullif(outcome, 'unknown'), NULL)
-  FROM decisions WHERE item = step.id GROUP BY kind = 'business' ORDER BY kind = 'business' DESC LIMIT 1)`;
-
-/** Of two steps on one day, one that leads to another is not the last. */
-const lastStepsSql = `SELECT case_id, id, date, body, ${outcomeOfItem} AS outcome FROM (
-    SELECT i.case_id, i.id, h.date, h.body, count(*) OVER (PARTITION BY i.case_id) AS steps,
-      row_number() OVER (PARTITION BY i.case_id ORDER BY h.date DESC, i.next_item NOT NULL, h.meeting, h.part DESC, i.position DESC) AS place
-    FROM items i JOIN headings h ON h.document = i.meeting WHERE i.case_id NOT NULL AND h.part NOT NULL AND h.date NOT NULL) step
-  WHERE place = 1 AND steps > 1`;
-
 /** By name: the column that it is joined on, and its rows. */
 const derived = {
-  last_steps: ['case_id', lastStepsSql],
   counted_sums: [
     'decision',
     `SELECT decision, currency, ${money('sum(value)')} AS total FROM amounts x WHERE counted
@@ -58,7 +47,19 @@ export function prepareJoins(
     JSON.stringify([...repeated]),
   );
   addDecidingVotes(db);
+  addMatters(db);
   db.exec('COMMIT');
+}
+
+function addMatters(db: DatabaseSync): void {
+  db.exec('CREATE TEMP TABLE matters (decision TEXT PRIMARY KEY, status, awaits, id, date, body, outcome)');
+  const [matterOf, insert] = [matterFinder(db), db.prepare('INSERT INTO matters VALUES (?, ?, ?, ?, ?, ?, ?)')];
+  const sql = `SELECT x.id, ${matterColumns} FROM decisions x JOIN items i ON i.id = x.item`;
+  for (const row of rowsOf<MatterSource & { id: string }>(db, sql)) {
+    const { status = null, awaits = null, later } = matterOf(row) ?? {};
+    const { item = null, date = null, body = null, outcome = null } = later ?? {};
+    insert.run(row.id, status, awaits, item, date, body, outcome);
+  }
 }
 
 /** As `minutebook decisions` finds them, consent votes included. */

@@ -62,6 +62,11 @@ const decisionColumns: readonly DecisionColumn[] = [
     joined(row.earlierReadings.flatMap(({ date }) => date ?? [])),
   ),
   define('rejection', column('How rejected', 'Hvordan forkastet', 20), (row) => row.rejection),
+  define('final', column('Final', 'Endelig', 10), (row) => row.matter?.status === 'final'),
+  define('later_date', column('Later step', 'Senere behandling', 20), (row) => row.matter?.later?.date ?? null),
+  define('later_body', column('Later body', 'Senere organ', 26), (row) => row.matter?.later?.body ?? null),
+  define('later_outcome', column('Later outcome', 'Senere udfald', 20), (row) => row.matter?.later?.outcome ?? null),
+  define('awaits', column('Still to come in', 'Afventer', 26), (row) => row.matter?.awaits ?? null),
 ];
 
 /** A warning about the whole list is a last column, which no sorting or filtering of the rows can hide. */

@@ -1,5 +1,6 @@
 // Words the votes, people and sums of a listed decision, for the command line and the review app.
-import type { ListedDecision, ListedVote } from '#catalogue/decisions/schema.ts';
+import type { ListedDecision, ListedVote, Matter } from '#catalogue/decisions/schema.ts';
+import { outcomeLabels } from '../labels.ts';
 import { moneyText } from '../money.ts';
 
 const words = {
@@ -22,6 +23,7 @@ const words = {
     },
     ...{ to: 'to', month: 'a month', year: 'a year' },
     ...{ measure: 'Measure', readings: 'Earlier readings' },
+    matter: { later: 'Later', pending: 'Still to come', none: 'no later step found' },
     rejections: { failed: 'Motion failed', refused: 'Decided to refuse', unknown: null },
   },
   da: {
@@ -30,6 +32,7 @@ const words = {
     ...{ doubtful: 'kontrollér i referatet', moved: 'Foreslået af', opposed: 'Imod var', abstained: 'Undlod' },
     ...{ absent: 'Fraværende', sums: 'Beløb', more: 'mere', to: 'til', month: 'om måneden', year: 'om året' },
     ...{ measure: 'Retsakt', readings: 'Tidligere behandlinger' },
+    matter: { later: 'Senere', pending: 'Afventer', none: 'ingen senere behandling fundet' },
     rejections: { failed: 'Forslaget faldt', refused: 'Besluttet at afslå', unknown: null },
   },
 };
@@ -53,6 +56,7 @@ export function factsOf(
   );
   const more = amounts.length > shownSums ? ` (+${amounts.length - shownSums} ${t.more})` : '';
   const facts: Fact[] = [
+    ...matterFacts(decision.matter, language, dateText),
     [t.measure, measureText(decision) ?? ''],
     [t.readings, decision.earlierReadings.map(({ date }) => date && dateText(date)).join(', ')],
     ...votes.map((vote): Fact => {
@@ -65,6 +69,20 @@ export function factsOf(
     [t.sums, amounts.slice(0, shownSums).join('; ') + more],
   ];
   return [...new Map(facts.filter(([, value]) => value !== '').map((fact) => [fact.join(), fact])).values()];
+}
+
+/** A later step comes first. Nothing is said of a final decision. */
+export function matterFacts(matter: Matter | null, language: Language, dateText: (date: string) => string): Fact[] {
+  const t = words[language].matter;
+  const { status, later, awaits } = matter ?? {};
+  const facts: Fact[] = [];
+  if (later) {
+    const { outcome, body, date } = later;
+    const said = outcome && outcome !== 'unknown' && outcomeLabels[language][outcome];
+    facts.push([t.later, [said, body, date && dateText(date)].filter(Boolean).join(', ')]);
+  }
+  if (status === 'pending') facts.push([t.pending, awaits ? `${awaits} (${t.none})` : t.none]);
+  return facts;
 }
 
 /** `Ordinance 2024-14A` */

@@ -23,10 +23,12 @@ export async function decisionsWorkbook(
 }
 
 function cellsOf(decision: ListedDecision, columns: readonly DecisionColumn[], language: OfficeLanguage): Value[] {
-  const { outcome } = decision;
+  const outcomeText = (outcome: ListedDecision['outcome']): Value =>
+    outcome === 'unknown' ? null : outcomeLabels[language][outcome];
   const worded = { ...decision, citation: citationOf(decision, language) };
   return columns.map(({ name, value }) => {
-    if (name === 'outcome') return outcome === 'unknown' ? null : outcomeLabels[language][outcome];
+    if (name === 'outcome') return outcomeText(decision.outcome);
+    if (name === 'later_outcome') return outcomeText(decision.matter?.later?.outcome ?? 'unknown');
     if (name === 'kind') return decisionKindLabels[language][decision.kind];
     if (name === 'topic') return decision.topic && topicLabels[language][decision.topic];
     if (name === 'measure') return measureText(decision);

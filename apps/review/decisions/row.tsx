@@ -3,7 +3,7 @@ import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import { addsToTitle, citationOf } from '#catalogue/decisions/citation.ts';
 import type { ListedDecision } from '#catalogue/decisions/schema.ts';
-import { factsOf, rejectionText } from '#exports/decisions/facts.ts';
+import { factsOf, matterFacts, rejectionText } from '#exports/decisions/facts.ts';
 import { useFormat } from '../frame/format.ts';
 import { useLanguage, useMessages } from '../frame/language.tsx';
 import { links } from '../frame/links.ts';
@@ -94,13 +94,18 @@ export function Operative({ decision }: Props): ReactNode {
 }
 
 export function Facts({ decision }: Props): ReactNode {
-  const facts = factsOf(decision, useLanguage().language, useFormat().date);
+  const { language } = useLanguage();
+  const { date } = useFormat();
+  const facts = factsOf(decision, language, date);
+  const { later } = decision.matter ?? {};
+  const [linked] = matterFacts(decision.matter, language, date);
   return (
     facts.length > 0 && (
       <p className="decision-facts">
         {facts.map(([label, value]) => (
           <span key={label + value}>
-            <span className="muted">{label}:</span> {value}
+            <span className="muted">{label}:</span>{' '}
+            {later && label === linked?.[0] ? <Link href={links.meeting(later.item)}>{value}</Link> : value}
           </span>
         ))}
       </p>

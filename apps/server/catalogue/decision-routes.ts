@@ -35,6 +35,7 @@ const selectionParameters = decisionSelection.extend({
   topic: topicParameter,
   minSum: fromText(shape.minSum, number),
   maxSum: fromText(shape.maxSum, number),
+  final: fromText(shape.final, flag),
   divided: fromText(shape.divided, flag),
   withAttachments: fromText(shape.withAttachments, flag),
   closed: fromText(shape.closed, flag),

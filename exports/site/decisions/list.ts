@@ -15,6 +15,7 @@ const maxText = 400;
 const maxBare = 30;
 
 export interface ListedDecision {
+  readonly id: string;
   readonly item: ListedItem;
   /** `unknown` if it is uncertain. */
   readonly outcome: Outcome;
@@ -25,6 +26,7 @@ export interface ListedDecision {
 export function decisionsOf(site: Site, { id, language }: Meeting): ListedDecision[] {
   const items = new Map(site.itemsOf(id).map((item) => [item.id, item]));
   return rowsOf<{
+    id: string;
     item: string;
     outcome: Outcome;
     text: string;
@@ -32,10 +34,10 @@ export function decisionsOf(site: Site, { id, language }: Meeting): ListedDecisi
     title: string;
   }>(
     site.archive.db,
-    `SELECT x.item, x.outcome, x.text, x.operative, ${subjectTitle} AS title
+    `SELECT x.id, x.item, x.outcome, x.text, x.operative, ${subjectTitle} AS title
       FROM ${listedDecisions} WHERE i.meeting = ? ORDER BY i.position, x.position`,
     id,
-  ).flatMap(({ item: itemId, outcome, text, operative, title }) => {
+  ).flatMap(({ id, item: itemId, outcome, text, operative, title }) => {
     const item = items.get(itemId);
     if (item === undefined) return [];
     // The link has only the start of a title that is a paragraph.
@@ -43,7 +45,12 @@ export function decisionsOf(site: Site, { id, language }: Meeting): ListedDecisi
     const [own, referred] = [repeatsTitle(text, item.title) ? null : text, subject].map(
       (part) => part && shortened(withPlainBullets(part.split('\n'), language).join(' '), maxText),
     );
-    return { item: { ...item, title: shortTitle(title) }, outcome, text: [own, referred].filter(Boolean).join(' — ') };
+    return {
+      id,
+      item: { ...item, title: shortTitle(title) },
+      outcome,
+      text: [own, referred].filter(Boolean).join(' — '),
+    };
   });
 }
 

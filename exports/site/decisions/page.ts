@@ -3,7 +3,7 @@
 import { filtersFinding } from '#catalogue/outcomes.ts';
 import { bodyFilters, isOfMeeting, type Meeting } from '../documents/archive.ts';
 import type { SiteFile } from '../folder/site-folder.ts';
-import { type Html, html, joined } from '../pages/html.ts';
+import { type Html, html, joined, type Part } from '../pages/html.ts';
 import { bodyLabel, kindLabel, organizationLabel, page, sourceLabel } from '../pages/layout.ts';
 import { bodyList } from '../pages/lists.ts';
 import { filterFields, queryField } from '../pages/search.ts';
@@ -11,6 +11,7 @@ import type { Site } from '../pages/site.ts';
 import { paths } from '../paths.ts';
 import { keyOf } from '../version.ts';
 import { decisionLine, decisionsOf } from './list.ts';
+import { matterLine, type ShownMatter } from './matters.ts';
 
 /** Decisions that are shown at once. */
 const pageLength = 50;
@@ -29,7 +30,7 @@ export async function addDecisionPages(site: Site): Promise<void> {
     const key = keyOf(
       'decisions',
       site.key,
-      own.map(({ id, pageDigest, bodies }) => [pageDigest, bodies, site.decisionsIn(id)]),
+      own.map(({ id, pageDigest, bodies }) => [pageDigest, bodies, site.decisionsIn(id), site.mattersIn(id)]),
     );
     await site.folder.update(key, () => {
       const entries = own.flatMap((each) => entriesOf(site, each)).map(([filters, entry]) => [filters, entry.html]);
@@ -48,9 +49,11 @@ function entriesOf(site: Site, meeting: Meeting): [filters: string, entry: Html]
     organizationLabel(site, '', site.organizationOf(meeting.body)),
     site.date(meeting.date),
   ]);
+  const matters = site.mattersIn(meeting.id);
+  const lineOf = (matter?: ShownMatter): Part => matter && matterLine(site, matter, '');
   return decisionsOf(site, meeting).map((decision) => [
     filtersOf(meeting, decision.outcome),
-    html`<li>${decisionLine(site, meeting, decision, '')}<small>${about}${kindLabel(site, meeting)} ${sourceLabel(site, meeting)}</small></li>`,
+    html`<li>${decisionLine(site, meeting, decision, '')}${lineOf(matters[decision.id])}<small>${about}${kindLabel(site, meeting)} ${sourceLabel(site, meeting)}</small></li>`,
   ]);
 }
 

@@ -2,6 +2,7 @@
 import { mainDecisions } from '#extractors/parse/decisions/main-motions.ts';
 import type { Evidence } from '#schemas/evidence.ts';
 import type { Attachment, BallotOption, Decision, Item, Section, Vote } from '#schemas/record.ts';
+import { matterLine } from '../decisions/matters.ts';
 import type { Meeting } from '../documents/archive.ts';
 import { isParagraph, repeatsTitle, shortTitle } from '../statements.ts';
 import { type Html, html, joined, type Part } from './html.ts';
@@ -51,8 +52,10 @@ export function itemSection(
       const isInBox = points.every((point) => compact(lines.join('')).includes(compact(point)));
       return !isInBox && operativeText(site, meeting, points, own.length > 1 && outcomeBadges(site, [outcome]));
     });
+    const matters = own.flatMap(({ id }) => site.mattersIn(meeting.id)[`${meeting.id}.${id}`] ?? []);
+    const outcomes = new Map(matters.map((each) => matterLine(site, each, '../')).map((line) => [line.html, line]));
     return html`<div class="decision"><div class="label">${title || html`<strong>${text.decision}</strong>`} ${badges} ${sourceLabel(site, meeting)}</div>
-${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${paragraphs(lines, meeting)}</div>`}${operatives}${ownVotes.map((vote) => voteBox(site, meeting, vote))}</div>\n`;
+${!repeatsTitle(lines.join(''), item.title) && html`<div class="text" ${lang}>${paragraphs(lines, meeting)}</div>`}${operatives}${ownVotes.map((vote) => voteBox(site, meeting, vote))}${[...outcomes.values()]}</div>\n`;
   };
   const sections = withWholeRows(sectionsOf(item).filter((section) => !isShownElsewhere(section, item))).map(
     (section) => {

@@ -56,7 +56,7 @@ export async function addMeetingPages(site: Site, targets: Targets, advance: () 
       site.key,
       main.pageDigest,
       main.bodies,
-      parts.map(({ links }) => links),
+      parts.map(({ meeting, links }) => [links, site.mattersIn(meeting.id)]),
     );
     await folder.update(key, () => {
       const shown = parts.map((part) => ({ ...part, content: archive.contentOf(part.meeting) }));

@@ -4,6 +4,7 @@ import { textOrNull } from '#catalogue/links/values.ts';
 import { memoised } from '#catalogue/memoised.ts';
 import { isDay } from '#exports/akoma-ntoso/moments.ts';
 import type { FeedHistory } from '../addresses/feed-history.ts';
+import { readMatters, type ShownMatter } from '../decisions/matters.ts';
 import { type Archive, type Body, isMain, type Meeting } from '../documents/archive.ts';
 import type { SiteFolder } from '../folder/site-folder.ts';
 import type { SiteLocale, SiteOptions } from '../options.ts';
@@ -66,6 +67,8 @@ export interface Site {
   itemsOf(document: string): ListedItem[];
   /** The listed ones. A later meeting can turn one into a step, so the document's digest does not cover this. */
   decisionsIn(document: string): readonly { readonly id: string; readonly outcome: string }[];
+  /** By the id of each decision that was not the last word. The digest does not cover these either. */
+  mattersIn(document: string): Readonly<Record<string, ShownMatter>>;
   /** The same for all versions of a meeting. */
   lastingIdOf(meeting: Meeting): string;
   readonly feeds: FeedHistory;
@@ -113,6 +116,18 @@ export function siteOf(
     ),
     ({ meeting }) => meeting,
   );
+  const itemsOf: Site['itemsOf'] = (document) => {
+    const rows = items.all(document).map((row) => ({
+      id: String(row.id),
+      number: textOrNull(row.number),
+      title: shortTitle(String(row.title)),
+      level: Number(row.level),
+      caseId: textOrNull(row.case_id),
+    }));
+    const [anchors, page] = [anchorsOf(document, rows), archive.byId.get(document)?.page ?? document];
+    return rows.map((item) => ({ ...item, link: `${paths.meeting(page)}#${anchors.get(item.id)}` }));
+  };
+  const matters = readMatters(archive, itemsOf);
   const listed = organizationsOf(
     bodies.map(([body]) => body),
     meetings.filter(isMain),
@@ -139,17 +154,8 @@ export function siteOf(
     year: (year) => (year === undated ? text.undated : year),
     anchorsOf,
     decisionsIn: (document) => decisions.get(document) ?? [],
-    itemsOf(document) {
-      const rows = items.all(document).map((row) => ({
-        id: String(row.id),
-        number: textOrNull(row.number),
-        title: shortTitle(String(row.title)),
-        level: Number(row.level),
-        caseId: textOrNull(row.case_id),
-      }));
-      const [anchors, page] = [anchorsOf(document, rows), archive.byId.get(document)?.page ?? document];
-      return rows.map((item) => ({ ...item, link: `${paths.meeting(page)}#${anchors.get(item.id)}` }));
-    },
+    mattersIn: (document) => matters.get(document) ?? {},
+    itemsOf,
   };
 }
 

@@ -51,6 +51,7 @@ export function addDecisions(program: Command): void {
     .option('--outcome <outcomes>', ...oneOrMore(outcome.options))
     .option('--topic <topics>', ...oneOrMore(topicChoice.options))
     .option('--measure <measure>', 'ordinance (also bylaws and bills), resolution, or the number of one')
+    .option('--final', 'only the last word that was found on each matter')
     .option('--divided', 'only decisions that were not unanimous')
     .option('--moved-by <person>', 'only what this person moved')
     .option('--opposed-by <person>', 'only what this person voted against or dissented from')
@@ -80,6 +81,7 @@ export function addDecisions(program: Command): void {
   addExamples(command, [
     ['decisions --from 2024-04 --until 2024-06 --format csv > quarter.csv', "saves one quarter's decisions"],
     ['decisions --count-by year', 'counts all decisions, and the business without adjourning and the like'],
+    ['decisions --final --from 2024', 'lists what was finally decided, without the recommendations before it'],
     ['decisions --outcome rejected,postponed', 'lists what was turned down or put off'],
     ['decisions --min-sum 100000 --sort largest', 'lists the decisions with large sums'],
     ['decisions --topic planning --count-by month', 'counts the decisions on a subject'],
