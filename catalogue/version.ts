@@ -5,7 +5,7 @@ import { definitionOf, indicesOf } from './tables/definitions.ts';
 import { tables, views } from './tables/tables.ts';
 
 /** Raised whenever the same records may give other rows: rules for people, cases, folding, stems. */
-const rules = '49';
+const rules = '50';
 
 /** Raised whenever the same records may get another public view. */
 const publicRules = '23';

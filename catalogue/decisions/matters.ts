@@ -36,22 +36,29 @@ const lastWord: Matter = { status: 'final', later: null, awaits: null };
 const isDecided = ({ outcome }: Point): boolean => decided.includes(outcome);
 const isPending = ({ outcome }: Point): boolean => pending.includes(outcome);
 
-/** The finder gives null for procedure, for an amendment that ends with its item, and for what a user has settled. */
+/**
+ * The finder gives null for procedure, for an amendment that ends with its item, for what a user has settled, and where
+ * the next step is outside a selection of the catalogue.
+ */
 export function matterFinder(db: DatabaseSync): (decision: MatterSource) => Matter | null {
   const stepOf = stepReader(db);
   return (decision) => {
     if (decision.kind === 'procedure') return null;
-    const ending = decision.kind === 'business' ? lastWord : null;
+    const ending = decision.kind === 'business' && decision.outcome !== 'no-decision' ? lastWord : null;
     const own = decision.goesOn || isPending(decision) ? stepOf(decision.item) : undefined;
     if (own === undefined) return ending;
     let [last, points]: [Step, readonly Point[]] = [own, [decision]];
     const seen = new Set([own]);
     for (let next = stepOf(own.next); next && !seen.has(next); next = stepOf(next.next)) {
-      if (points.length > 0 && points.every(isDecided) && !reopens(next, last)) break;
+      if (points.every(isDecided) && !reopens(next, last)) break;
       seen.add(next);
+      if (next.points.every(({ outcome }) => outcome === 'no-decision')) continue;
       const same = next.points.filter(({ operative }) => operative !== null && operative === decision.operative);
+      // A committee may decide one point itself, and pass on only the others.
+      if (last === own && same.length === 0 && isDecided(decision) && own.points.some(isPending)) break;
       [last, points] = [next, same.length > 0 ? same : next.points];
     }
+    if (last.next !== null && stepOf(last.next) === undefined) return null;
     const later = last === own ? null : laterStep(last, points);
     const isOpen = points.some(isDecided)
       ? last.reading === 1 && !points.some(({ outcome }) => outcome === 'rejected')

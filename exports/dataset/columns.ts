@@ -89,7 +89,10 @@ const ofDecision: Columns = {
   later_outcome: from('l.outcome', optional('text', 'of that step; null if it has none, several, or an uncertain one')),
   matter_status: from(
     'l.status',
-    optional('text', '`final` if no later step was found, `later` if one settled it, or `pending`; null for procedure'),
+    optional(
+      'text',
+      '`final` if no later step was found, `later` if one settled it, or `pending`; null for procedure, or if its next step is not in the dataset',
+    ),
   ),
   awaits: from('l.awaits', optional('text', 'the body that a pending matter is to go to')),
 };

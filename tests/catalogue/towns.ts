@@ -6,8 +6,22 @@ import { decision, earlier, inventedRecord, item, on, person, referral, section 
 const towns = ['City of Elm', 'City of Elm', 'City of Elm', 'City of Elm', 'Town of Oakridge', 'Borough of Ashby'];
 const bodies = ['City Council', 'City Council', 'Harbour Committee', 'Finance Committee'];
 const subjects = ['Mooring fees', 'Mooring fees policy', 'Hall roof repair', 'Repair of the old hall roof', 'Notices'];
-const outcomes = ['adopted', 'adopted', 'adopted', 'postponed', 'referred', 'recommended', 'rejected'] as const;
+const outcomes = [
+  'adopted',
+  'adopted',
+  'adopted',
+  'postponed',
+  'referred',
+  'recommended',
+  'rejected',
+  'noted',
+] as const;
 const words = 'berth quay tariff slate gutter timber yacht visitor winter crane'.split(' ');
+
+/** Papers that several bodies print, whole or in part. */
+const paper = (first: number, length: number): string =>
+  Array.from({ length }, (_, at) => `${words[at % words.length]} ${first + at}`).join(' ');
+const papers = [paper(100, 60), paper(100, 50), paper(115, 60), paper(300, 60), paper(500, 25)];
 
 /** Some are within the time of a proposal, some within that of a returning matter, and some beyond. */
 function someDate(chance: Chance): string | null {
@@ -21,7 +35,9 @@ function someItem(chance: Chance) {
   const approval = `Minutes of the ${chance.pick(['Council', 'Harbour Committee'])} meeting of January 16, 2020`;
   return {
     title: chance.maybe(0.1) ? approval : lead + chance.pick(subjects) + reading,
-    text: Array.from({ length: chance.pick([0, 6]) }, () => chance.pick(words)).join(' '),
+    text: chance.maybe(0.4)
+      ? chance.pick(papers)
+      : Array.from({ length: chance.pick([0, 6]) }, () => chance.pick(words)).join(' '),
     caseNumber: chance.maybe(0.2) ? `20/10${chance.int(1, 3)}${chance.pick(['', '', '-1'])}` : null,
     outcome: chance.pick(outcomes),
     mention: chance.maybe(0.3)

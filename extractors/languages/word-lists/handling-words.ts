@@ -1,7 +1,7 @@
 // The schema of handling.yaml: earlier handling, referrals and tasks.
 import * as z from 'zod';
 
-import { phrases, rows } from './list-schemas.ts';
+import { phrases, rows, words } from './list-schemas.ts';
 
 /** What a label of an earlier handling announces. */
 const historyLabel = z.enum(['body', 'date', 'number']);
@@ -18,6 +18,9 @@ export const handlingWords = z.strictObject({
   referred: phrases,
   /** Words between the name of such a body and its date: "den", "on". */
   dateLinks: phrases,
+  /** The initials, in a route beside a title, of the committee that others report to, and of the council: "ØU/KB". */
+  executiveInitials: words.default([]),
+  councilInitials: words.default([]),
   /** Labels and column headers of tasks. */
   actions: rows(actionLabel),
   /** Phrases that assign a task to the person named before them: "was asked to", "bedes". */

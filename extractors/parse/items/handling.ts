@@ -16,7 +16,7 @@ export function handlingOf(item: ItemSegment, segmented: Segmented, meeting: Thi
   const { meetingDate } = meeting;
   return {
     history: historyOf(item, segmented, meeting),
-    referrals: referralsOf(item, segmented, meetingDate),
+    referrals: referralsOf(item, segmented, meeting),
     actions: actionsOf(item, segmented, meetingDate),
   };
 }

@@ -1,4 +1,4 @@
-// The sentences of an item → the bodies that will handle it next, with their days.
+// The route and the sentences of an item → the bodies that will handle it next, with their days.
 //
 //   Det behandles i Hovedudvalget den 11. november, Økonomiudvalget d. 6. december og Byrådet d. 13. december.
 //   Referred to the Finance Committee.
@@ -12,15 +12,18 @@ import { sentencesIn } from '#extractors/text/sentences.ts';
 import { type Span, sliceOf } from '#extractors/text/span.ts';
 import type { Referral } from '#schemas/record.ts';
 import { bodiesIn } from '../history/heads.ts';
+import type { ThisMeeting } from '../history/history.ts';
 import { type HeadDate, headDatesIn } from '../meeting/printed-dates.ts';
 import { handlingMatchers } from './matchers.ts';
+import { routeOf, type Stop } from './route.ts';
 import { handlingThresholds as t } from './thresholds.ts';
 
 /**
  * Days without a year are the first such day on or after the meeting's ISO day. What the case tells of its way so far
  * is past: beside a decision only days that lie ahead count.
  */
-export function referralsOf(item: ItemSegment, segmented: Segmented, meetingDate: string | null): Referral[] {
+export function referralsOf(item: ItemSegment, segmented: Segmented, meeting: ThisMeeting): Referral[] {
+  const { meetingDate } = meeting;
   const decided = item.sections.some(({ role }) => role === 'decision');
   const found = item.sections.flatMap(({ role, body }) => {
     if (role === 'history' || role === 'attachments') return [];
@@ -30,7 +33,9 @@ export function referralsOf(item: ItemSegment, segmented: Segmented, meetingDate
       ? referrals
       : referrals.filter(({ date }) => date !== null && (meetingDate === null || date >= meetingDate));
   });
-  return lastOfEach(found);
+  const route = routeOf(item, segmented, meeting).ahead.map((stop) => referralTo(stop, segmented, meetingDate));
+  const isToldWithDay = ({ body }: Referral): boolean => found.some((each) => each.date && each.body === body);
+  return lastOfEach([...route.filter((each) => each.date || !isToldWithDay(each)), ...found]);
 }
 
 function inText(segmented: Segmented, text: Span, meetingDate: string | null): Referral[] {
@@ -52,7 +57,7 @@ function lastOfEach(referrals: readonly Referral[]): Referral[] {
 }
 
 function inSentence(segmented: Segmented, sentence: Span, meetingDate: string | null): Referral[] {
-  const { folded, layout, lexicon } = segmented;
+  const { folded, lexicon } = segmented;
   const [match] = findPhrases(handlingMatchers(lexicon).referred, folded.slice(sentence.start, sentence.end));
   if (!match) return [];
   const rest = { start: sentence.start + match.end, end: sentence.end };
@@ -63,16 +68,24 @@ function inSentence(segmented: Segmented, sentence: Span, meetingDate: string | 
   for (const body of bodiesIn(segmented, rest)) {
     if (body.start - from > gap) break;
     const date = dates.find((candidate) => isDateOf(segmented, body, candidate));
-    referrals.push({
-      body: sliceOf(layout.text, body),
-      date: date ? dayOf(date, meetingDate) : null,
-      text: sliceOf(layout.text, sentence),
-      evidence: evidenceOf(layout, { start: body.start, end: date?.span.end ?? body.end }, 'referral'),
-    });
+    referrals.push(referralTo({ body, date, line: sentence }, segmented, meetingDate));
     from = date?.span.end ?? body.end;
     gap = t.listGap;
   }
   return referrals;
+}
+
+function referralTo(
+  { body, date, line }: Omit<Stop, 'rank'>,
+  { layout }: Segmented,
+  meetingDate: string | null,
+): Referral {
+  return {
+    body: sliceOf(layout.text, body),
+    date: date ? dayOf(date, meetingDate) : null,
+    text: sliceOf(layout.text, line),
+    evidence: evidenceOf(layout, { start: body.start, end: date?.span.end ?? body.end }, 'referral'),
+  };
 }
 
 /** Only link words and a weekday stand between a body and its date. */

@@ -15,6 +15,10 @@ export const handlingThresholds = {
   listGap: 8,
   /** Characters between a body and its date, weekday and link words included. */
   dateGap: 26,
+  /** Characters after its label in which a route is printed. */
+  routeChars: 600,
+  /** Words beside a body in a route, without its date: "(anbefaler) den". */
+  routeNoteWords: 3,
   /** Words of who is to do a task at most. */
   responsibleWords: 8,
   /** … and of who takes one over in notes, or is called "the" something. */

@@ -8,8 +8,9 @@ import { paths } from '#exports/site/paths.ts';
 import { keys } from '#pipeline/store/objects/keys.ts';
 import { defaultConfiguration } from '#pipeline/system/config/configuration.ts';
 import { buildWith } from '#pipeline/system/config/current-build.ts';
+import type { Item, Outcome } from '#schemas/record.ts';
 import { catalogueOf, reading } from '#tests/catalogue/archive.ts';
-import { decision, item, on, person, section, sha256, vote } from '#tests/catalogue/invented.ts';
+import { decision, item, on, person, referral, section, sha256, vote } from '#tests/catalogue/invented.ts';
 import { emptyFolder, removeFolders } from '../exporting.ts';
 import { everyText, filesOf, meeting, publish, put, read, review, storeWith } from './publishing.ts';
 
@@ -197,4 +198,29 @@ it.each([
   }
   await publish(store, out);
   expect(read(out, 'index.html')).toContain(count);
+});
+
+it('says what became of a recommendation, once that is public', async () => {
+  const text = Array.from({ length: 60 }, (_, at) => `kaj ${100 + at}`).join(' ');
+  const mole = (body: string, date: string, outcome: Outcome, more: Partial<Item> = {}) => {
+    const decisions = [decision(1, 'Besluttet.', { outcome })];
+    return meeting(date, {
+      body,
+      date,
+      items: [item(1, 'Ny mole', { sections: [section(text)], decisions, ...more })],
+    });
+  };
+  const advice = mole('Havneudvalget', '2024-03-04', 'recommended', { referrals: [referral('Byrådet', null)] });
+  const noted = mole('Kulturudvalget', '2024-03-05', 'noted');
+  const closed = mole('Byrådet', '2024-03-25', 'rejected', { public: false });
+  const [store, out] = [await storeWith(advice, noted, closed), emptyFolder()];
+  await publish(store, out);
+  expect(read(out, paths.meeting(advice.id))).toContain('Afventer: Byrådet (ingen senere behandling fundet)');
+  expect(read(out, paths.meeting(noted.id))).not.toContain('Senere');
+  expect(filesOf(out, 'matters/*').map((file) => read(out, file).includes('25. marts'))).toEqual([false]);
+
+  put(store, mole('Byrådet', '2024-04-02', 'rejected'));
+  await publish(store, out);
+  for (const file of [paths.meeting(advice.id), paths.decisions])
+    expect(read(out, file)).toMatch(/Senere: <a href="[^"]+#[^"]+">\p{L}+, Byrådet, 2\. april 2024<\/a>/u);
 });

@@ -26,6 +26,157 @@
       referrals: Teknisk Udvalg, ?
     - en: The matter was referred to the Finance Committee.
       referrals: Finance Committee, ?
+- topic: Printed routes
+  cases:
+    - da: |-
+        !Sagsprocedure
+        Kultur- og Fritidsudvalget, Økonomiudvalget og Byrådet.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      referrals: Økonomiudvalget, ? | Byrådet, ?
+      outcomes: recommended
+    - da: |-
+        !Sagens gang
+        Udvalget for Erhverv, Unge og Fritid - Økonomiudvalget - Kommunalbestyrelsen
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Økonomiudvalget
+      referrals: Kommunalbestyrelsen, ?
+      outcomes: recommended
+    - da: |-
+        !Sagens gang
+        Udvalget for Erhverv, Unge og Fritid - Økonomiudvalget - Kommunalbestyrelsen
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Udvalget for Erhverv, Unge og Fritid
+      referrals: Økonomiudvalget, ? | Kommunalbestyrelsen, ?
+      outcomes: recommended
+    - da: |-
+        !Sagsgang
+        Økonomiudvalget -> Byrådet
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Byrådet
+      referrals: "-"
+      outcomes: adopted
+    - da: |-
+        !Behandlingsplan
+        Kultur- og Fritidsudvalget den 9. marts 2021
+        Økonomiudvalget (anbefaler), 16.03.2021
+        Byrådet den 23. marts 2021
+        Byrådet skal i denne sag tage stilling til en ny aftale med teatret.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      referrals: Økonomiudvalget, 2021-03-16 | Byrådet, 2021-03-23
+      outcomes: recommended
+    - da: |-
+        !Beslutningskompetence
+        Kultur- og Fritidsudvalget anbefaler.
+        Kommunalbestyrelsen beslutter.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      referrals: Kommunalbestyrelsen, ?
+      outcomes: recommended
+    - da: |-
+        Sagen afgøres i Byrådet.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      referrals: Byrådet, ?
+      outcomes: recommended
+    - da: |-
+        !Kompetence
+        Byrådet har kompetence til at træffe beslutning i sagen.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      referrals: Byrådet, ?
+      outcomes: recommended
+    - da: |-
+        !Sagen afgøres af
+        Kultur- og Fritidsudvalget.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      referrals: "-"
+      outcomes: adopted
+    - da: |-
+        !Sagsgang
+        Kultur- og Fritidsudvalget, Byrådet til orientering
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      referrals: Byrådet, ?
+      outcomes: adopted
+    - da: |-
+        !Politisk behandling
+        Byrådet vedtog den nuværende aftale med teatret i 2019.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      referrals: "-"
+      outcomes: adopted
+    - da: |-
+        Teatret ønsker en ny aftale.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      title: KFU/ØU/KB - Aftale med teatret
+      referrals: ØU, ? | KB, ?
+      outcomes: recommended
+    - da: |-
+        Teatret ønsker en ny aftale.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Økonomiudvalget
+      title: Aftale med teatret (KU - ØK - BY)
+      referrals: BY, ?
+      outcomes: recommended
+    - da: |-
+        Teatret ønsker en ny aftale.
+        !Indstilling
+        Administrationen indstiller, at aftalen godkendes.
+        !Beslutning
+        Godkendt.
+      metBy: Kultur- og Fritidsudvalget
+      title: SFO/FGU - Aftale med teatret
+      referrals: "-"
+      outcomes: adopted
+    - en: |-
+        Final decision: Town Council
+        The agreement was approved.
+      metBy: Harbour Committee
+      referrals: Town Council, ?
+      outcomes: recommended
 - topic: Actions
   cases:
     - da: Anna undersøger priser på maling.

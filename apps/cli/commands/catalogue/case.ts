@@ -26,7 +26,7 @@ export function addCase(program: Command): void {
     .summary('show the history of a case, or list and settle pending matters')
     .description(
       'Shows every meeting that handled a case, oldest first, with its decisions, referrals and earlier ' +
-        'handling. Items belong to a case if they share its number, refer to each other, or take up ' +
+        'handling. Items belong to a case if they share its number or their text, refer to each other, or take up ' +
         'a postponed or referred matter or an earlier reading under the same title. An item is named by its id, ' +
         'such as 9f2c41d0.i3, or by its file and printed number, such as march.pdf:4.',
     )
