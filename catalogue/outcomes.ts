@@ -30,3 +30,7 @@ export const sqlList = (outcomes: readonly Outcome[]): string => `('${outcomes.j
 
 /** The `next_reason` of an item that a user has linked to a later one. */
 export const linkedByUser = 'linked by a user';
+
+/** The reasons of links that rest only on the text of two items. */
+export const sameWords = 'mostly the same words';
+export const sameRareTitle = 'the same rare title';

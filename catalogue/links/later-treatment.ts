@@ -1,6 +1,7 @@
 // Finds the next step of a matter: it is taken up again, goes on to another body, or its measure is read again.
 import { termsOf } from '../facets/terms.ts';
 import { memoised } from '../memoised.ts';
+import { sameWords } from '../outcomes.ts';
 import { allDays, type ItemIndex, itemsOf, type Period } from './business/item-index.ts';
 import { type IndexedItem, inOrder, key, mark, numberOf, type Route, referencesOf } from './business/items.ts';
 import { type ItemLink, unrevisedKey } from './cases.ts';
@@ -8,7 +9,7 @@ import { bodyKey, containsWords, type Found } from './item-references.ts';
 import { measureGroups } from './measure-groups.ts';
 import { sameMeasure } from './measures.ts';
 import { rules } from './rules.ts';
-import { sameWords, textLinks } from './same-text.ts';
+import { textLinks } from './same-text.ts';
 import { areRelated, overlapsTitle, splitAtBody, titleMatch } from './titles.ts';
 
 export type Next = Found & Pick<ItemLink, 'joinsCases'>;

@@ -6,6 +6,7 @@
 // Each item chooses the most similar one of every other body, and of its own body's earlier and later meetings. Two that
 // choose each other are linked, so a report of this quarter is not joined to that of the last.
 import { termsOf } from '../facets/terms.ts';
+import { sameRareTitle, sameWords } from '../outcomes.ts';
 import { bodyNouns } from './bodies/name-similarity.ts';
 import type { ItemIndex, Period } from './business/item-index.ts';
 import { type IndexedItem, inOrder, key, keysWith, numberOf } from './business/items.ts';
@@ -30,23 +31,22 @@ export function choicesOf(index: Index, item: IndexedItem): ItemLink[] {
   const { day } = item;
   if (day === null || item.bodyId === null || item.isFormal) return [];
   const daysTo = (other: IndexedItem): number => Math.abs(Number(other.day) - day);
-  const titled = [...index.withTitle(item, around(day, rules.routineDays))].filter(({ isFormal }) => !isFormal);
-  const near = new Set([item, ...titled.filter((other) => daysTo(other) <= rules.proposalDays)]);
-  for (const other of sharingPhrase(index, item, day)) near.add(other);
+  const series = index.wordingOf(item).length < rules.paperWords ? 2 : rules.series;
+  const titled = withRareTitle(index, item, series).filter((other) => daysTo(other) <= rules.proposalDays);
+  const near = new Set([item, ...titled, ...sharingPhrase(index, item, day)]);
   const possible = inOrder([...near].filter((other) => mayBeOneMatter(item, other)));
   if (possible.length === 0) return [];
   const similarities = new Map([...near].map((other) => [other, similarityOf(index, item, other)]));
-  const series = index.wordingOf(item).length < rules.paperWords ? 2 : rules.series;
-  const [standing, isRare] = [standingSimilarity(similarities, series), !recurs(item, titled, series)];
+  const standing = standingSimilarity(similarities, series);
   const scored = possible.flatMap((other) => {
     const similarity = similarities.get(other);
     const byWords =
       similarity !== undefined &&
       similarity > standing + rules.wordsMargin &&
       hasSameWords(index, item, other, similarity);
-    const byTitle = isRare && titled.includes(other) && isTitleEnough(item, other, similarity);
+    const byTitle = titled.includes(other) && isTitleEnough(item, other, similarity);
     const score = (similarity ?? titleMatch(item, other)) - costOfDay * daysTo(other);
-    return byWords || byTitle ? [{ other, score, reason: byWords ? sameWords : 'the same rare title' }] : [];
+    return byWords || byTitle ? [{ other, score, reason: byWords ? sameWords : sameRareTitle }] : [];
   });
   const groups = Map.groupBy(scored, ({ other }) =>
     other.bodyId === item.bodyId ? Number(other.day) > day : other.bodyId,
@@ -56,8 +56,6 @@ export function choicesOf(index: Index, item: IndexedItem): ItemLink[] {
     return { from: item.id, to: other.id, reason };
   });
 }
-
-export const sameWords = 'mostly the same words';
 
 /** The links from an item to those that have chosen it too. */
 export function textLinks(index: ItemIndex, id: string): ItemLink[] {
@@ -86,29 +84,31 @@ function similarityOf(index: Index, item: IndexedItem, other: IndexedItem): numb
   return shared / (own.length + others.length - shared);
 }
 
-/** A postponed item comes back with its text, which does not make that a standing one. */
-const byBody = (items: Iterable<IndexedItem>): IndexedItem[][] => [
-  ...Map.groupBy(
-    [...items].filter(({ effect }) => effect !== 'defers'),
-    ({ bodyId }) => bodyId,
-  ).values(),
-];
+/** A postponed item comes back with its title and text, which does not make those standing ones. */
+const isHandled = ({ effect }: IndexedItem): boolean => effect !== 'defers';
 
 /** How much of an item's text one body prints at a series of meetings. That much proves nothing. */
 function standingSimilarity(similarities: ReadonlyMap<IndexedItem, number | undefined>, series: number): number {
-  const levels = byBody(similarities.keys()).map((own) => {
-    const meetings = [...Map.groupBy(own, ({ meeting }) => meeting).values()];
-    const best = meetings.map((items) => Math.max(...items.map((each) => similarities.get(each) ?? 0)));
-    return best.sort((one, other) => other - one)[series - 1] ?? 0;
-  });
-  return Math.max(0, ...levels);
+  const meetings = new Map<string | null, Set<string>>();
+  const ranked = [...similarities].sort(([, one = 0], [, other = 0]) => other - one);
+  const last = ranked.find(
+    ([each]) => isHandled(each) && meetings.getOrInsert(each.bodyId, new Set()).add(each.meeting).size >= series,
+  );
+  return last?.[1] ?? 0;
 }
 
-/** True if any body has the title at a series of meetings, or the item's own body has it in another year. */
-function recurs(item: IndexedItem, titled: readonly IndexedItem[], series: number): boolean {
-  const isAnnual = (other: IndexedItem): boolean =>
-    other.bodyId === item.bodyId && Math.abs(Number(other.day) - Number(item.day)) > rules.proposalDays;
-  return byBody(titled).some((own) => new Set(own.map(({ meeting }) => meeting)).size >= series || own.some(isAnnual));
+/** The items with its title. None if a body has that at a series of meetings, or its own body in another year. */
+function withRareTitle(index: Index, item: IndexedItem, series: number): IndexedItem[] {
+  const [meetings, found] = [new Map<string | null, Set<string>>(), [] as IndexedItem[]];
+  for (const other of index.withTitle(item, around(Number(item.day), rules.routineDays))) {
+    if (other.isFormal) continue;
+    found.push(other);
+    if (!isHandled(other)) continue;
+    const isAnnual =
+      other.bodyId === item.bodyId && Math.abs(Number(other.day) - Number(item.day)) > rules.proposalDays;
+    if (isAnnual || meetings.getOrInsert(other.bodyId, new Set()).add(other.meeting).size >= series) return [];
+  }
+  return found;
 }
 
 /** Two papers on one template differ in their titles: neither mentions the other's street or applicant. */

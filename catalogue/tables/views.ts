@@ -1,7 +1,7 @@
 // Defines the SQL views for common queries.
 import { lowConfidence } from '#extractors/confidence/low-confidence.ts';
 import { maskedName } from '#schemas/redacted-text.ts';
-import { decided, deferred, pending, settledByUser, sqlList } from '../outcomes.ts';
+import { decided, deferred, pending, sameRareTitle, sameWords, settledByUser, sqlList } from '../outcomes.ts';
 import { facetColumns } from './facets.ts';
 import { givenByUser } from './meetings.ts';
 import { money, payeeName, totalsCover } from './sums.ts';
@@ -260,7 +260,8 @@ export const factViews: readonly View[] = [
       WHERE x.outcome IN ${sqlList(deferred)} AND i.next_item IS NULL AND i.next_reason IS NOT '${settledByUser}' AND NOT EXISTS
         (SELECT 1 FROM decisions o WHERE o.item = x.item AND o.position > x.position AND +o.outcome IN ${sqlList(deferred)})
         AND NOT EXISTS (SELECT 1 FROM items o JOIN meetings l ON l.id = o.meeting JOIN documents k ON k.id = l.id
-          WHERE o.case_id = i.case_id AND l.date > m.date AND l.preferred AND ${isHeld('k')})`,
+          WHERE o.case_id = i.case_id AND l.date > m.date AND l.preferred AND ${isHeld('k')}
+            AND (l.body_id IS m.body_id OR NOT (instr(o.case_reason, '${sameWords}') OR instr(o.case_reason, '${sameRareTitle}'))))`,
   },
   {
     name: 'case_threads',
