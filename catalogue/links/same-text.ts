@@ -31,7 +31,8 @@ export function choicesOf(index: Index, item: IndexedItem): ItemLink[] {
   const { day } = item;
   if (day === null || item.bodyId === null || item.isFormal) return [];
   const daysTo = (other: IndexedItem): number => Math.abs(Number(other.day) - day);
-  const series = index.wordingOf(item).length < rules.paperWords ? 2 : rules.series;
+  const isShort = index.wordingOf(item).length < rules.paperWords;
+  const series = isShort ? 2 : rules.series;
   const titled = withRareTitle(index, item, series).filter((other) => daysTo(other) <= rules.proposalDays);
   const near = new Set([item, ...titled, ...sharingPhrase(index, item, day)]);
   const possible = inOrder([...near].filter((other) => mayBeOneMatter(item, other)));
@@ -42,6 +43,7 @@ export function choicesOf(index: Index, item: IndexedItem): ItemLink[] {
     const similarity = similarities.get(other);
     const byWords =
       similarity !== undefined &&
+      (!isShort || titled.includes(other)) &&
       similarity > standing + rules.wordsMargin &&
       hasSameWords(index, item, other, similarity);
     const byTitle = titled.includes(other) && isTitleEnough(item, other, similarity);

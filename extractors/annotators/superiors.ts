@@ -7,6 +7,7 @@ import { sentencesOf } from '../assemble/details/place.ts';
 import { cuesIn, detailWords, hasCue } from '../assemble/details/words.ts';
 import type { Draft } from '../assemble/draft.ts';
 import { perLexicon } from '../languages/lexicon.ts';
+import { routeOf } from '../parse/items/route.ts';
 import { isForAnother } from '../parse/statements/own-recommendations.ts';
 import { fold } from '../text/folding.ts';
 import { listMatcher } from '../text/phrases/matcher.ts';
@@ -14,7 +15,7 @@ import { type Span, sliceOf } from '../text/span.ts';
 
 /** Characters on either side of the forwarding words in which the higher body is named. */
 const nameReach = 45;
-/** Characters after a decision in which a sentence may still forward it, and after a label in which its bodies stand. */
+/** Characters after a decision in which a sentence may still forward it. */
 const lineReach = 160;
 /** Letters by which the forms of a body's name differ. */
 const maxEnding = 4;
@@ -28,7 +29,6 @@ const saysRecommended = ({ outcome, outcomeVerbatim }: Decision): boolean =>
 const matchers = perLexicon(({ language: { effects, details } }) => ({
   subordinates: listMatcher([...details.committees, ...effects.subordinates]),
   forwarding: listMatcher(effects.forwarding),
-  competence: listMatcher(effects.competence),
   informing: listMatcher(effects.informing),
 }));
 
@@ -45,8 +45,8 @@ export function isFinal(
 /** False unless the body that met is one that reports to another. */
 function awaitsSuperior(own: readonly Span[], operative: readonly Span[], item: Item, draft: Draft): boolean {
   const { meeting, segmented, context } = draft;
-  const { folded, lexicon, layout } = segmented;
-  const { subordinates, forwarding, competence, informing } = matchers(lexicon);
+  const { folded, lexicon } = segmented;
+  const { subordinates, forwarding, informing } = matchers(lexicon);
   const name = fold(meeting.body ?? meeting.organization ?? '');
   const noun = cuesIn(subordinates, name, { start: 0, end: name.length }).at(-1);
   const segment = segmented.items[item.order - 1];
@@ -70,15 +70,5 @@ function awaitsSuperior(own: readonly Span[], operative: readonly Span[], item: 
   // A clerk who writes "Recommended" under other items means what "Approved" says.
   if (draft.items.filter((each) => each !== item && each.decisions.some(saysRecommended)).length >= minRecommendations)
     return false;
-  // The label opens its line or sentence, and the last of the bodies after it decides.
-  return cuesIn(competence, folded, hull([segment.title, segment.body])).some((label) => {
-    const [line = ''] = /^[\s:]{0,3}[^\n.]{0,160}/u.exec(layout.text.slice(label.end, label.end + lineReach)) ?? [];
-    const bodies = { start: label.end, end: label.end + line.length };
-    const last = superiorsIn(bodies).at(-1);
-    const opens = /(?:[\n\t(]|\. )(?:\p{L}+ ){0,2}$/u.test(
-      layout.text.slice(Math.max(0, label.start - 30), label.start),
-    );
-    if (!last || !opens || hasCue(informing, folded, bodies)) return false;
-    return !hasCue(subordinates, folded, { start: last.end, end: bodies.end });
-  });
+  return routeOf(segment, segmented, { ...context, bodies: [name] }).leadsUp;
 }

@@ -17,7 +17,7 @@ const paper = (first: number, length = 80): string => Array.from({ length }, (_,
 
 interface Step extends Partial<Item> {
   readonly text?: string;
-  readonly sum?: number;
+  readonly sum?: number | undefined;
 }
 
 function step(
@@ -28,7 +28,7 @@ function step(
 ): MinutesRecord {
   const amounts: Amount[] = sum ? [{ value: sum, currency: 'DKK', verbatim: `${sum} kr.`, kind: 'expenditure' }] : [];
   const decisions = [decision(1, sum ? `Der bevilges ${sum} kr.` : 'Besluttet.', { outcome, amounts })];
-  const items = [item(1, 'Ny mole i lystbådehavnen', { sections: [section(text)], decisions, ...more })];
+  const items = [item(1, 'Uddybning og ny mole i lystbådehavnen', { sections: [section(text)], decisions, ...more })];
   return inventedRecord({ name: `${body} ${day}`, body, date: `2024-${day}`, items });
 }
 

@@ -42,7 +42,7 @@ export interface IndexedItem extends Treatment {
   readonly route?: Route | undefined;
   /** What its decisions do to the matter. Unset if they only take note, or if it has none. */
   readonly effect?: 'recommends' | 'defers' | 'adopts' | 'refuses' | undefined;
-  /** True if it is the meeting's own business, such as its agenda or its chair. */
+  /** True if it is the meeting's own business, such as its agenda, or if its title names no subject. */
   readonly isFormal?: true | undefined;
   readonly isClosed?: true | undefined;
   /** True if its body is the council or the board. */

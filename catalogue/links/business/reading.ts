@@ -1,5 +1,6 @@
 // Reads the items of a document from the catalogue's tables, as they are indexed.
 import type { DatabaseSync } from 'node:sqlite';
+import { termsOf } from '#catalogue/facets/terms.ts';
 import { adopted, deferred, sqlList } from '#catalogue/outcomes.ts';
 import { isGoverning } from '../bodies/name-similarity.ts';
 import { type ItemEdit, separatedItems } from '../edits/matters.ts';
@@ -52,7 +53,8 @@ export function itemReader(db: DatabaseSync, edits: readonly ItemEdit[]): (docum
     const bodies = routes.jointBodies(scope, String(meeting.meeting_key));
     const governs = isGoverning(textOrNull(meeting.body) ?? '', textOrNull(meeting.organization));
     return items.all(document).map((row) => {
-      const phrases = row.is_formal ? [] : phraseKeysOf(paperOf({ id: String(row.id), title: String(row.title) }));
+      const isFormal = row.is_formal === 1 || termsOf(String(row.title), String(meeting.language)).length === 0;
+      const phrases = isFormal ? [] : phraseKeysOf(paperOf({ id: String(row.id), title: String(row.title) }));
       const details = detailsOf(String(row.id));
       const context = details.flatMap((each) => each.context ?? []);
       return {
@@ -73,7 +75,7 @@ export function itemReader(db: DatabaseSync, edits: readonly ItemEdit[]): (docum
         measure: textOrNull(row.measure),
         route: pending.get(row.id),
         effect: (row.effect ?? undefined) as IndexedItem['effect'],
-        isFormal: row.is_formal === 1 || undefined,
+        isFormal: isFormal || undefined,
         isClosed: row.closed === 1 || undefined,
         isGoverning: governs || undefined,
         separated: separated.get(String(row.id)),

@@ -90,7 +90,12 @@ function labelledRoutes(item: ItemSegment, segmented: Segmented): Stop[][] {
 function stopsIn(line: Span, segmented: Segmented): Stop[] {
   const { folded, lexicon } = segmented;
   const { superiors, informing, labels } = matchers(lexicon);
-  const names = [...bodiesIn(segmented, line), ...matchesIn(superiors, segmented, line)];
+  // A dash between spaces divides two bodies here, but not in the heading of a meeting.
+  const parts = Array.from(sliceOf(folded, line).matchAll(/(?:(?! [–>→-])[^;>→]){1,999}/gu), ({ index, 0: part }) => {
+    const start = line.start + index;
+    return trimmed(folded, { start: start + Number(/^[–-]/u.test(part)), end: start + part.length });
+  });
+  const names = [...parts.flatMap((part) => bodiesIn(segmented, part)), ...matchesIn(superiors, segmented, line)];
   const bodies = disjoint(names).sort((one, other) => one.start - other.start);
   if (countWords(folded.slice(line.start, bodies[0]?.start)) > 1) return [];
   const dates = headDatesIn(segmented, line, false);
