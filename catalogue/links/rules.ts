@@ -110,6 +110,8 @@ export const rules = {
   repeatedWords: 0.85,
   /** The share that confirms a rare title. Unrelated items of one council have about a tenth. */
   relatedWords: 0.3,
+  /** The same for the share of the shorter text, since one body may print only the summary. */
+  containedWords: 0.8,
   /** Of so many words of a title, one may be missing from the other item. */
   titleWordsPerSlip: 8,
   /** Content words that make a title specific to one matter. */

@@ -46,7 +46,7 @@ export function choicesOf(index: Index, item: IndexedItem): ItemLink[] {
       (!isShort || titled.includes(other)) &&
       similarity > standing + rules.wordsMargin &&
       hasSameWords(index, item, other, similarity);
-    const byTitle = titled.includes(other) && isTitleEnough(item, other, similarity);
+    const byTitle = titled.includes(other) && isTitleEnough(index, item, other, similarity);
     const score = (similarity ?? titleMatch(item, other)) - costOfDay * daysTo(other);
     return byWords || byTitle ? [{ other, score, reason: byWords ? sameWords : sameRareTitle }] : [];
   });
@@ -135,10 +135,14 @@ function namesAnotherBody(item: IndexedItem, other: IndexedItem): boolean {
 }
 
 /** Every committee may have its "Applications" or "Work programme", and a closed item may have a stock title. */
-function isTitleEnough(item: IndexedItem, other: IndexedItem, similarity: number | undefined): boolean {
+function isTitleEnough(index: Index, item: IndexedItem, other: IndexedItem, similarity: number | undefined): boolean {
   if (item.isClosed || other.isClosed || item.bodyId === other.bodyId) return false;
   if (numberOf(item) !== null && numberOf(other) !== null) return true;
-  if (similarity !== undefined) return similarity >= rules.relatedWords;
+  if (similarity !== undefined) {
+    const [own, others] = [index.wordingOf(item), index.wordingOf(other)];
+    const contained = sharedWords(own, others) / Math.min(own.length, others.length);
+    return similarity >= rules.relatedWords || contained >= rules.containedWords;
+  }
   const terms = Math.min(...[item, other].map(({ title, language }) => termsOf(title, language).length));
   return terms >= rules.specificTitle + Number(item.isGoverning === other.isGoverning);
 }

@@ -26,6 +26,7 @@ lapsed: [(faute|manque) de temps, rien à signaler]
 contrary: [(contrairement|malgré|contre) … (avis|recommandation*|proposition*)]
 subordinates: [bureau]
 forwarding: [sous réserve … (approbation|validation|ratification|accord|vote|décision),
+  "sous réserve (de l'approbation|de l'accord|d'approbation)",
   (soumis*|soumettre|transmis*|transmettre|présenté*|renvoyé*) … (au|à),
   pour (approbation|décision|validation|ratification|adoption) (au|par|du), (recommande*|propose*) au,
   décision (finale|définitive)]

@@ -51,6 +51,7 @@ describe('a case', () => {
       true,
     ],
     ['a rare title and some of the words', {}, { text: paper(135) }, true],
+    ['a rare title and only the summary', { text: paper(100, 200) }, { text: paper(100, 25) }, true],
     ['a rare title and no text', { text: '' }, { text: '' }, true],
     ['a title with another text', {}, { text: paper(500) }, false],
     ['a short title and no text', { title: 'Ansøgninger', text: '' }, { title: 'Ansøgninger', text: '' }, false],

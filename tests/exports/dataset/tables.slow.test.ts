@@ -54,6 +54,11 @@ it('gives a decision its meeting, vote, counted sum and the last later step on i
     ['2024-03-04', 'Byrådet', 'Havnen', 'adopted', 5, 2, true, 750.5, 'DKK', ...none, 'c.pdf'],
     ['2024-03-04', 'Byrådet', 'Skolen', 'adopted', null, null, false, null, null, ...none, 'c.pdf'],
   ]);
+  const final = `SELECT body, title FROM ${table('decisions')} WHERE matter_status = 'final' ORDER BY title`;
+  expect(await ask(folder, final)).toEqual([
+    ['Byrådet', 'Havnen'],
+    ['Byrådet', 'Skolen'],
+  ]);
   const totals = `SELECT organization, title, currency, sum(value) FROM ${table('amounts')} WHERE counted GROUP BY ALL ORDER BY ALL`;
   expect(await ask(folder, totals)).toEqual([
     ['Klithede Kommune', 'Havnen', 'DKK', 750.5],
