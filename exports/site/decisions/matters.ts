@@ -5,8 +5,8 @@ import type { Matter } from '#catalogue/decisions/schema.ts';
 import { memoised } from '#catalogue/memoised.ts';
 import { matterFacts } from '#exports/decisions/facts.ts';
 import type { Archive } from '../documents/archive.ts';
+import type { SiteLocale } from '../options.ts';
 import { type Html, html, joined } from '../pages/html.ts';
-import type { Site } from '../pages/site.ts';
 
 export interface ShownMatter extends Matter {
   /** To its later step, from the root of the site. */
@@ -14,7 +14,10 @@ export interface ShownMatter extends Matter {
 }
 
 /** By document, and then by the id of each decision that was not the last word. */
-export function readMatters({ db, byId }: Archive, itemsOf: Site['itemsOf']): Map<string, Record<string, ShownMatter>> {
+export function readMatters(
+  { db, byId }: Archive,
+  itemsOf: (document: string) => readonly { readonly id: string; readonly link: string }[],
+): Map<string, Record<string, ShownMatter>> {
   const [matterOf, listed] = [matterFinder(db), memoised(itemsOf)];
   const matters = new Map<string, Record<string, ShownMatter>>();
   const sql = `SELECT x.id, i.meeting, ${matterColumns} FROM decisions x JOIN items i ON i.id = x.item
@@ -31,7 +34,11 @@ export function readMatters({ db, byId }: Archive, itemsOf: Site['itemsOf']): Ma
 }
 
 /** `root` leads to the root of the site. */
-export function matterLine(site: Site, matter: ShownMatter, root: string): Html {
+export function matterLine(
+  site: { readonly locale: SiteLocale; date(date: string): string },
+  matter: ShownMatter,
+  root: string,
+): Html {
   const facts = matterFacts(matter, site.locale, site.date).map(
     ([label, value], at) =>
       html`${label}: ${at === 0 && matter.link ? html`<a href="${root}${matter.link}">${value}</a>` : value}`,

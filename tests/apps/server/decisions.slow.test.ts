@@ -50,10 +50,13 @@ it('gives the same decisions at every entry point', async () => {
     until: '2022-10',
     outcome: ['adopted', 'rejected'],
     minSum: 1000,
+    final: true,
     sort: 'largest',
   } as const;
-  const query = 'from=2022-02&until=2022-10&outcome=adopted,rejected&minSum=1000&sort=largest';
-  const flags = '--from 2022-02 --until 2022-10 --outcome adopted,rejected --min-sum 1000 --sort largest'.split(' ');
+  const query = 'from=2022-02&until=2022-10&outcome=adopted,rejected&minSum=1000&final=true&sort=largest';
+  const flags = '--from 2022-02 --until 2022-10 --outcome adopted,rejected --min-sum 1000 --final --sort largest'.split(
+    ' ',
+  );
   const page = await json(`decisions?${query}&countBy=month`);
   const library = await openArchive(store);
   const mcp = await connectMcp(process.execPath, [program, 'mcp', '--all', '--store', store]);
