@@ -9,7 +9,7 @@ import { bodyKey, containsWords, type Found } from './item-references.ts';
 import { measureGroups } from './measure-groups.ts';
 import { sameMeasure } from './measures.ts';
 import { rules } from './rules.ts';
-import { textLinks } from './same-text.ts';
+import { around, textLinks } from './same-text.ts';
 import { areRelated, overlapsTitle, splitAtBody, titleMatch } from './titles.ts';
 
 export type Next = Found & Pick<ItemLink, 'joinsCases'>;
@@ -100,9 +100,15 @@ const onlyHearsOf = (other: IndexedItem, item: IndexedItem): boolean =>
 
 const isSentTo = ({ route }: IndexedItem, { bodyId }: IndexedItem): boolean => !!route?.bodies.includes(bodyId ?? '');
 
-/** The first of the items that its text or the minutes link it with, and that have a say after it. */
+/** The first of the items that its text, its number or the minutes link it with, and that have a say after it. */
 function nextAlike(index: ItemIndex, item: IndexedItem): Next | undefined {
   const reasons = new Map(textLinks(index, item.id).map(({ to, reason }) => [to, reason]));
+  const number = item.isGoverning ? null : numberOf(item);
+  const numbered =
+    number === null ? [] : [...index.withKey(key.number + number, around(item.day ?? 0, rules.proposalDays))];
+  // One number may be that of a whole year's grants.
+  for (const other of numbered)
+    if (other.isGoverning && titleMatch(item, other) > 0) reasons.getOrInsert(other.id, 'same case number');
   const named = namedWith(index, item);
   const follows = (other: IndexedItem): boolean => {
     const isAbove = !item.isGoverning && !!other.isGoverning;

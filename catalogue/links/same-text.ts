@@ -23,8 +23,14 @@ const costOfDay = 0.002;
 
 export const around = (day: number, days: number): Period => [day - days, day + days];
 
-export const sharingPhrase = (index: Index, item: IndexedItem, day: number): IndexedItem[] =>
-  keysWith(item, key.phrase).flatMap((name) => [...index.withKey(name, around(day, rules.proposalDays))]);
+/** More items than this have a phrase only if it is part of their template. */
+const maxHolders = 40;
+
+export const sharingPhrase = (index: Index, item: IndexedItem, day: number, most = Infinity): IndexedItem[] =>
+  keysWith(item, key.phrase).flatMap((name) => {
+    const holders = [...index.withKey(name, around(day, rules.proposalDays)).take(most + 1)];
+    return holders.length > most ? [] : holders;
+  });
 
 /** Whatever this reads of other items, `business/reach.ts` must follow the other way. */
 export function choicesOf(index: Index, item: IndexedItem): ItemLink[] {
@@ -34,7 +40,7 @@ export function choicesOf(index: Index, item: IndexedItem): ItemLink[] {
   const isShort = index.wordingOf(item).length < rules.paperWords;
   const series = isShort ? 2 : rules.series;
   const titled = withRareTitle(index, item, series).filter((other) => daysTo(other) <= rules.proposalDays);
-  const near = new Set([item, ...titled, ...sharingPhrase(index, item, day)]);
+  const near = new Set([item, ...titled, ...sharingPhrase(index, item, day, maxHolders)]);
   const possible = inOrder([...near].filter((other) => mayBeOneMatter(item, other)));
   if (possible.length === 0) return [];
   const similarities = new Map([...near].map((other) => [other, similarityOf(index, item, other)]));

@@ -35,5 +35,5 @@ forwarding: [(sendes|sender|sendt|oversendes|oversender|oversendt|videresendes|v
   'skal [endeligt] (godkendes|vedtages|besluttes|afgøres) [endeligt] (af|i)', 'træffer [den] endelig*']
 competence: ['(afgøres|besluttes) [endeligt] (af|i)', beslutningskompetence, kompetence, beslutningstager,
   besluttende organ, sagsprocedure, sagsgang, beslutningsgang, beslutningsproces, beslutningsforløb, behandlingsplan,
-  sagens gang, politisk behandling, sagen behandles i, videre forløb, endelig beslutning, endelig afgørelse]
-informing: [orienteres, til (orientering|efterretning|underretning), (status|evaluering|afrapportering) … forelægges]
+  sagens gang, sagen behandles i, videre forløb, endelig beslutning, endelig afgørelse]
+informing: [til (orientering|efterretning|underretning), (status|evaluering|afrapportering) … forelægges]

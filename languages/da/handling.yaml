@@ -8,6 +8,7 @@ referred: [
   henvist til behandling i, henvises til behandling i, (behandles|forelægges|genoptages|dagsordenssættes) (i|for|på),
   sendes videre til, til behandling i, videre til behandling i, oversendes til behandling i]
 dateLinks: [den, d., d, på mødet den, i mødet den, møde den, på møde den, på deres møde den, mødet den, til mødet den]
+informed: [orientering, orienteres, efterretning, underrettes]
 executiveInitials: [øu, øk, øku, øke]
 councilInitials: [kb, by, byr, br]
 actions:

@@ -133,16 +133,37 @@ describe('what became of a matter', () => {
     expect(rows.map((row) => factsOf(row, 'en'))[1]).toEqual([['Still to come', 'Byrådet (no later step found)']]);
   });
 
-  it.each<[Outcome, string, Outcome, string[]]>([
+  it.each<[Outcome, string, Outcome, unknown[]]>([
     ['noted', culture, 'noted', ['later', 'final']],
     ['adopted', council, 'adopted', ['later', 'final']],
     ['adopted', council, 'noted', ['final', 'final']],
     ['adopted', culture, 'adopted', ['final', 'final']],
     ['adopted', council, 'postponed', ['pending', 'pending']],
     ['recommended', council, 'noted', ['later', 'final']],
+    ['recommended', council, 'no-decision', ['pending', undefined]],
   ])('%s by a committee, and then in %s %s', async (first, body, second, statuses) => {
     const rows = listed(await catalogueOf(step(harbour, '03-04', first), step(body, '03-25', second)));
     expect(rows.map(({ matter }) => matter?.status)).toEqual(statuses);
+  });
+
+  it('follows a case number to the council, also where the text is closed', async () => {
+    const closed = { caseNumber: '24/101', text: '', public: false };
+    const file = await catalogueOf(
+      step(harbour, '03-04', 'adopted', closed),
+      step(council, '03-25', 'rejected', closed),
+    );
+    expect(listed(file, { final: true })).toMatchObject([{ body: council }]);
+  });
+
+  it('leaves a committee the point that it decides itself', async () => {
+    const decisions = (['adopted', 'recommended'] as const).map((outcome, at) =>
+      decision(1, `Ad ${at}.`, { id: `i1.d${at + 1}`, outcome }),
+    );
+    const file = await catalogueOf(
+      step(harbour, '03-04', 'unknown', { decisions }),
+      step(council, '03-25', 'rejected'),
+    );
+    expect(listed(file).map(({ matter }) => matter?.status)).toEqual(['final', 'later', 'final']);
   });
 
   it('is told for each point', async () => {

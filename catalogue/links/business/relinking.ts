@@ -74,7 +74,7 @@ function linkScope(db: DatabaseSync, scope: string, edits: readonly ItemEdit[]):
   );
   inBatches(idsOf(`${starting(key.title)} ORDER BY day`), writeChoices);
   const followed = new Set(
-    idsOf(`${keyed(`key IN ('${mark.followed}', '${mark.edited}')`)}
+    idsOf(`${keyed(`key IN ('${mark.followed}', '${mark.edited}')`)} UNION ${starting(key.number)}
       UNION ${having(`i.next_reason NOT NULL OR ${hasStep}`)} ORDER BY day`),
   );
   inBatches(idsOf(keyed(`key = '${mark.laterReading}'`)), (index, items) => {

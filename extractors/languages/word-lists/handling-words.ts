@@ -18,6 +18,8 @@ export const handlingWords = z.strictObject({
   referred: phrases,
   /** Words between the name of such a body and its date: "den", "on". */
   dateLinks: phrases,
+  /** Words beside a body in a route that is only told of the matter. */
+  informed: phrases.default([]),
   /** The initials, in a route beside a title, of the committee that others report to, and of the council: "ØU/KB". */
   executiveInitials: words.default([]),
   councilInitials: words.default([]),

@@ -30,9 +30,9 @@ export interface Route {
   readonly leadsUp: boolean;
 }
 
-const matchers = perLexicon(({ language: { effects, details } }) => ({
+const matchers = perLexicon(({ language: { effects, details, handling } }) => ({
   labels: listMatcher(effects.competence),
-  informing: listMatcher(effects.informing),
+  informing: listMatcher([...effects.informing, ...handling.informed]),
   committees: listMatcher([...details.committees, ...effects.subordinates]),
   superiors: listMatcher(details.superiors),
 }));
@@ -97,7 +97,8 @@ function stopsIn(line: Span, segmented: Segmented): Stop[] {
   });
   const names = [...parts.flatMap((part) => bodiesIn(segmented, part)), ...matchesIn(superiors, segmented, line)];
   const bodies = disjoint(names).sort((one, other) => one.start - other.start);
-  if (countWords(folded.slice(line.start, bodies[0]?.start)) > 1) return [];
+  const lead = folded.slice(line.start, bodies[0]?.start ?? line.end);
+  if (countWords(lead) > 1) return [];
   const dates = headDatesIn(segmented, line, false);
   const stops: Stop[] = [];
   for (const [at, body] of bodies.entries()) {
@@ -113,7 +114,7 @@ function stopsIn(line: Span, segmented: Segmented): Stop[] {
       date,
       line,
       rank: rankOf(sliceOf(folded, body), segmented),
-      isInformed: hasPhrase(informing, note),
+      isInformed: hasPhrase(informing, `${lead} ${note}`),
     });
     if (isProse || sentences.length > 0) break;
   }

@@ -95,7 +95,7 @@ export const tools = {
   ),
   decisions: defineTool(
     `Lists or counts decisions; no filter is required. The first result has the total, and the counts of countBy. Count with
-    kind business, which leaves out adjourning, earlier minutes and amendments, or with final, which has each matter once.
+    kind business, which leaves out adjourning, earlier minutes and amendments, or with final, which leaves out the steps on the way.
     A decision with a matter was not the last word. Not all sums are expenditure. query looks
     only in the decision and its item's title. If hasTopics is 0, use words instead of topic.`,
     decisionsQuery.omit({ cursor: true, limit: true, facets: true }).shape,

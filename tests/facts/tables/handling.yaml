@@ -123,7 +123,7 @@
       outcomes: adopted
     - da: |-
         !Sagsgang
-        Kultur- og Fritidsudvalget, Byrådet til orientering
+        Kultur- og Fritidsudvalget (beslutning), Byrådet (orientering)
         !Indstilling
         Administrationen indstiller, at aftalen godkendes.
         !Beslutning
@@ -132,7 +132,7 @@
       referrals: Byrådet, ?
       outcomes: adopted
     - da: |-
-        !Politisk behandling
+        !Videre forløb
         Byrådet vedtog den nuværende aftale med teatret i 2019.
         !Indstilling
         Administrationen indstiller, at aftalen godkendes.
