@@ -20,10 +20,12 @@ export function textsIn(folder: string, extension: string): Record<string, strin
   return Object.fromEntries(names.sort().map((name) => [name, fs.readFileSync(path.join(folder, name), 'utf8')]));
 }
 
+const schemas = `${languagesFolder}/../extractors/languages`;
+
 /** A change to the compiler or the schemas invalidates the cache. */
 const compilerHash = hash(
   'sha256',
-  JSON.stringify([import.meta.dirname, `${languagesFolder}/../extractors/languages`].map((at) => textsIn(at, '.ts'))),
+  JSON.stringify([import.meta.dirname, schemas, `${schemas}/word-lists`].map((at) => textsIn(at, '.ts'))),
 );
 
 /** Compiles the folder `root/code`, unless the cache holds the result for the same files. */
