@@ -160,3 +160,19 @@ it('does not show advice that a member’s proposal has beaten as what was adopt
   const decisions = await decisionsIn(itemMinutes('no', text.join('\n')));
   expect(decisions.map(({ outcome, operative }) => [outcome, operative])).toEqual([['adopted', undefined]]);
 });
+
+it.each<[Point, string]>([
+  ['grant', 'For stemte 6 (A, F og O).\nImod stemte 5 (V og C).\nForslaget blev vedtaget.'],
+  ['grant', 'Forslaget blev vedtaget. Forvaltningens indstilling bortfaldt dermed.'],
+  ['refuse', 'For stemte 7, imod stemte 4.\nForslaget blev vedtaget.'],
+])('adopts a member’s motion, and not the advice to %s: %s', async (asked, result) => {
+  const motion = 'Bo Ek (F) stillede forslag om, at der bevilges 9.000 kr. til en bro i Kajakklubben.';
+  const decisions = await decisionsIn(minutesOf([asked], `${motion}\n${result}`));
+  expect(decisions.map(summaryOf)).toEqual(['adopted']);
+  expect(decisions[0]?.amounts?.flatMap(({ value, kind }) => (kind === 'expenditure' ? value : []))).toEqual([9000]);
+});
+
+it('keeps the advice that passes beside a member’s motion', async () => {
+  const text = 'Bo Ek (F) foreslog, at der også købes stole.\nForslaget blev vedtaget.\nIndstillingen blev godkendt.';
+  expect((await decisionsIn(minutesOf(['grant'], text))).map(summaryOf).join()).toContain('adopted grant');
+});

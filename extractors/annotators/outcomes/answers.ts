@@ -76,7 +76,9 @@ function isLabel({ start, end }: Span, sections: readonly SectionSegment[]): boo
 function isPoint({ start, end, source }: DecisionAnnotation, lists: readonly Span[], { segmented }: Draft): boolean {
   const list = source !== 'profile' && lists.find((each) => overlaps(each, { start, end }) && end <= each.end);
   const entries = list ? partsIn(segmented, [list]).map(factSpan) : [];
-  return entries.some((entry) => start <= entry.start && entry.start < end && end <= entry.end);
+  const isOnlyEntry =
+    Boolean(list) && entries.length === 0 && /^1[.)] /u.test(segmented.folded.slice(start, start + 3));
+  return isOnlyEntry || entries.some((entry) => start <= entry.start && entry.start < end && end <= entry.end);
 }
 
 /** A vote, a proposal or a minority's statement may have a label of its own within the decision. */

@@ -17,6 +17,7 @@ import { type Answer, answersOf } from './answers.ts';
 import { withConsentEntries } from './consent.ts';
 import { isLearned, pointLinks } from './links.ts';
 import { matterRows } from './matters.ts';
+import { memberMotionRows } from './member-motion.ts';
 import { pointRows } from './rows.ts';
 import { wholeRows } from './whole.ts';
 import { wordedProposal } from './wording.ts';
@@ -83,7 +84,8 @@ function rowsOf(answer: Answer): readonly DecisionAnnotation[] | undefined {
   const verdicts = isLearned(answer) || points.length > 1 ? verdictsIn(text, points.length, draft.segmented) : [];
   if (verdicts.some((each) => each.points !== 'rest')) return pointRows(pointLinks(verdicts, answer), verdicts, answer);
   const [whole] = verdicts;
-  return matterRows(answer) ?? (whole && wholeRows(whole, answer));
+  const moved = isLearned(answer) ? memberMotionRows(answer) : undefined;
+  return moved ?? matterRows(answer) ?? (whole && wholeRows(whole, answer));
 }
 
 /** "Godkendt. Imod stemte A og B.": a vote that names only those against is lost only if nothing says otherwise. */
