@@ -21,6 +21,8 @@ export function askOf(text: string, lexicon: Lexicon): Ask {
   if (lexicon.language.code !== learned) return listedAsk(text, lexicon);
   const ask = chosenAsk(chancesOf(askFeatures(text, lexicon), weights));
   if (ask === 'do' || ask === 'recommend') return ask;
+  // A false note hides an adoption, so the word lists must agree.
+  if (ask === 'note' && listedAsk(text, lexicon) !== 'note') return 'do';
   if (ask === 'refuse' && onlySeemsToState('rejected', fold(text), lexicon)) return 'do';
   return grantsToo(text, ask, lexicon) ? 'do' : ask;
 }
