@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 
 /** Lower it when a miss is fixed. Never raise it. */
-const ceiling = 85;
+const ceiling = 84;
 
 it('marks exactly as many known misses as the ceiling allows', () => {
   const tests = path.join(import.meta.dirname, '..');
