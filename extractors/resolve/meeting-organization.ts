@@ -1,6 +1,7 @@
 // Checks the likeliest name of the organisation against the reading of the rules.
 import type { FieldAnnotation } from '../annotations/annotation.ts';
 import { sourced, type Tagging } from '../tagger/decode/choice.ts';
+import { sliceOf } from '../text/span.ts';
 import { isScanned } from './scanned.ts';
 
 /** The rules' confidence in a name with a noun such as "Club" in a title, or in the sentence that opens the meeting. */
@@ -16,7 +17,11 @@ export function resolveOrganization(
   { candidates, rules, isAdapted }: Tagging,
 ): FieldAnnotation | undefined {
   const { layout } = rules.segmented;
-  const running = candidates.find(({ verdict }) => verdict?.rule === 'organization-running');
+  // "2009 Annual Parish Meeting" names none.
+  const running = candidates.find(
+    (each) =>
+      each.verdict?.rule === 'organization-running' && /\p{L}/u.test(sliceOf(layout.text, each.verdict.entry ?? each)),
+  );
   if (!isAdapted && !likeliest && running) return { ...sourced(running, running.verdict?.entry), role: 'organization' };
   const ruled = candidates.find(
     ({ role, verdict }) => role === 'organization' && (verdict?.confidence ?? 0) >= minRuled,

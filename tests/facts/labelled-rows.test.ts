@@ -168,6 +168,12 @@ testFacts([
     ),
     [['Elmelund Kommune|@250 Teknisk Udvalg|@450 03-05-2021', 'Elmelund Kommune']],
   ),
+  ...rows('fr, a missing comma before a form of address', reader('fr', asAttendance, names), [
+    [
+      ['Présents : Madame Anne ROUX, Monsieur Luc MOREL, Monsieur Paul FAURE Madame Claire NOEL, Madame Eva BRUN'],
+      'Anne ROUX; Luc MOREL; Paul FAURE; Claire NOEL; Eva BRUN',
+    ],
+  ]),
   ...rows(
     'page numbers that annexes shift',
     pages((record) => /\d/u.test(decisionTexts(record)) || list(record.items.map(({ number }) => number)), withMaps),

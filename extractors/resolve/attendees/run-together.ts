@@ -7,7 +7,7 @@ import { nameWordsOf } from '#extractors/languages/names/name-words.ts';
 import { entryOf, nameOf } from '#extractors/parse/people/entries.ts';
 import { accepted, type Tagging } from '#extractors/tagger/decode/choice.ts';
 import { fold } from '#extractors/text/folding.ts';
-import { hasPhrase, wholeIn } from '#extractors/text/phrases/matcher.ts';
+import { hasPhrase, type PhraseMatcher, wholeIn } from '#extractors/text/phrases/matcher.ts';
 import { overlaps, sliceOf } from '#extractors/text/span.ts';
 import type { Reading } from '../constraints.ts';
 import { nameLength } from './names.ts';
@@ -44,13 +44,15 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
     const halves = words.map((_, at) => [words.slice(0, at).join(' '), words.slice(at).join(' ')]);
     // "Holm Ek, Ida Mie" is one person, and so is "Bo T. Ek, Jr."
     const [first, last] =
+      aroundAddress(words, minWords, prefixes) ??
       halves.find(
         (names, at) =>
           names.every((name) => nameLength(name) >= minWords && !isTitle(name) && !/,|\.$/u.test(name)) &&
           !text.includes(names.toReversed().join(', ')) &&
           (votes.some((vote) => endsName(words[at - 1], vote) && endsName(words.at(-1), vote)) ||
             names.every(standsAlone)),
-      ) ?? [];
+      ) ??
+      [];
     if (!first || !last) return each;
     const cut = nameSpan.start + first.length;
     const [left, right] = [
@@ -68,7 +70,18 @@ export function twoVotersAreTwoPeople(readings: readonly Attendee[], tagging: Ta
     const isLast = span.start === nameSpan.start && span.end > nameSpan.end;
     return [
       part(first, left, nameSpan.start, isLast ? 'member' : each.office),
-      part(last, right, right.start, isLast ? each.office : 'member'),
+      part(last, right, nameSpan.end - last.length, isLast ? each.office : 'member'),
     ];
   });
+}
+
+/** "Ann Holm ~Madame~ Ida Lund": a form of address in full, between two whole names. */
+function aroundAddress(
+  words: readonly string[],
+  minWords: number,
+  prefixes: PhraseMatcher<unknown>,
+): string[] | undefined {
+  const at = words.findIndex((word, i) => i > 0 && /^\p{Lu}\p{Ll}{4,20}$/u.test(word) && wholeIn(prefixes, fold(word)));
+  const names = [words.slice(0, at).join(' '), words.slice(at + 1).join(' ')];
+  return at > 0 && names.every((name) => nameLength(name) >= minWords) ? names : undefined;
 }

@@ -34,7 +34,7 @@ export function isRestatement(first: Worded, second: Worded, context: DecisionCo
   if (result.start >= itemAround(motion, context).end || result.start - motion.end > maxDiscussion) return false;
   // A motion that was lost may be moved again, and two votes are two decisions.
   const fate = fateOf(first.motion);
-  const isVotedTwice = isHeld(first.motion) && isHeld(second.motion);
+  const isVotedTwice = (isHeld(first.motion) && isHeld(second.motion)) || haveOtherSeconders(first, second, context);
   if (isVotedTwice || second.motion.rank !== 'main' || !isPut(first, context)) return false;
   const isDropped = !(
     motion.proposed === 'unknown' ||
@@ -67,6 +67,14 @@ export function isPrintedText(first: Worded, text: Worded, context: DecisionCont
   const headings = spansIn(context.headings, { start: motion.end, end: text.decision.start });
   const isAnnounced = hasCue(detailWords(lexicon).following, folded, motion);
   return headings.length === 0 || (isAnnounced && headings.length === 1 && !headings[0]?.number);
+}
+
+/** "Moved by Ek and seconded by ~Holm~ that it be accepted. … Moved by Ek and seconded by ~Lund~ that it be accepted." */
+function haveOtherSeconders(first: Worded, second: Worded, { rules }: DecisionContext): boolean {
+  const [one, other] = [first, second].map(
+    ({ motion: { movers } }) => movers?.seconder && sliceOf(rules.segmented.folded, movers.seconder),
+  );
+  return Boolean(one && other && !one.includes(other) && !other.includes(one));
 }
 
 /** The network also marks "Moved by Ek, seconded by Holm" as a vote, which has no result of its own. */

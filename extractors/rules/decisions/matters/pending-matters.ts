@@ -67,3 +67,11 @@ export function isVoteApart(matters: readonly Matter[], statement: Statement, te
 }
 
 const resultKinds: ReadonlySet<StatementKind> = new Set(['result', 'verdict', 'tally']);
+
+/** Characters before the first voter that leave room for a matter, and not only for the name of a motion. */
+const minMatterChars = 200;
+
+/** "Ek made resolution 7, to amend the zoning ordinance so that …, roll call: Ek yes, …" is more than a vote. */
+export function hasOwnMatter({ unit, vote }: Statement): boolean {
+  return (vote.ballots[0]?.name.start ?? unit.start) - unit.start >= minMatterChars;
+}

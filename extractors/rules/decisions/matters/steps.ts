@@ -11,6 +11,7 @@ import { isLabelLine, isLone, leadsTally } from '../forms.ts';
 import { hasVoteDetails, type Matter, type MatterText } from './matters.ts';
 import {
   awaitsResult,
+  hasOwnMatter,
   isUnmoved,
   isVoteApart,
   isVoteOn,
@@ -139,7 +140,7 @@ export function mattersOf(statements: readonly Statement[], text: MatterText): M
     if (text.taken.has(at)) return;
     const entry = { matters, statement, at, text };
     if (isVoteApart(matters, statement, text)) {
-      if (statement.kind === 'dropped') return;
+      if (statement.kind === 'dropped' || hasOwnMatter(statement)) return;
       // The motions above it may be decisions, so they are proposed.
       if (!text.isOnAnother([], statement))
         matters.splice(0, Infinity, ...matters.map((each) => (each.open ? { ...each, isAnswered: true } : each)));
