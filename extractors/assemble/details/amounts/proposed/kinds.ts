@@ -1,7 +1,7 @@
 // A linear model gives the kinds of the sums under a label of recommendation or decision. `npm run train:sums` fits it.
 
 import { type ItemScope, wordsIn } from '#extractors/assemble/details/place.ts';
-import { detailWords } from '#extractors/assemble/details/words.ts';
+import { detailWords, hasCue } from '#extractors/assemble/details/words.ts';
 import { isOldText } from '#extractors/languages/old-spelling.ts';
 import { fold } from '#extractors/text/folding.ts';
 import { hasPhrase } from '#extractors/text/phrases/matcher.ts';
@@ -85,7 +85,10 @@ export function withProposedKinds(
   const stated = new Set(sums.filter((sum) => wording.some(({ body }) => overlaps(body, sum))));
   const isRow = (sum: PrintedSum): boolean => sum.list !== undefined && wordsIn(scope, sum.line) <= maxRowWords;
   const lists = new Set([...stated].filter(isRow).map(({ list }) => list));
+  const { folded, lexicon } = scope.segmented;
   const read = sums.map((sum): PrintedSum => {
+    // An amendment often names only the sum, and not what it is for.
+    if (hasCue(detailWords(lexicon).amendments, folded, sum.sentence)) return sum;
     const features = stated.has(sum) || (isRow(sum) && lists.has(sum.list)) ? described.get(sum) : undefined;
     const list = isRow(sum) ? sum.list : undefined;
     return features ? { ...sum, list, tagged: opinionOn(features, committed), isProposed: true } : sum;
