@@ -56,6 +56,12 @@ describe('a case', () => {
     ['a title with another text', {}, { text: paper(500) }, false],
     ['a short title and no text', { title: 'Ansøgninger', text: '' }, { title: 'Ansøgninger', text: '' }, false],
     ['the stock title of a closed item', { text: '', public: false }, { text: '', public: false }, false],
+    [
+      'a formal item without a decision',
+      { classification: 'formal', decisions: [] },
+      { classification: 'formal', decisions: [] },
+      false,
+    ],
     ['one template for two streets', { title: 'Salg af Elmevej' }, { title: 'Salg af Egevej' }, false],
     ['other case numbers', { caseNumber: '24/101' }, { caseNumber: '24/102' }, false],
     [

@@ -40,7 +40,7 @@ export function itemReader(db: DatabaseSync, edits: readonly ItemEdit[]): (docum
   );
   const items = db.prepare(
     `SELECT id, position, number, title, case_number, reading, measure, closed, ${effectSql} AS effect,
-        (SELECT min(record_kind = 'procedure') FROM decisions WHERE item = i.id) AS is_formal
+        coalesce((SELECT min(record_kind = 'procedure') FROM decisions WHERE item = i.id), classification = 'formal') AS is_formal
       FROM items i WHERE meeting = ?`,
   );
   const [routes, separated, detailsIn] = [routeReader(db), separatedItems(edits), detailReader(db, edits)];
