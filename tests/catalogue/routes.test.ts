@@ -58,8 +58,8 @@ describe('a case', () => {
     ['the stock title of a closed item', { text: '', public: false }, { text: '', public: false }, false],
     [
       'a formal item without a decision',
-      { classification: 'formal', decisions: [] },
-      { classification: 'formal', decisions: [] },
+      { title: 'Navneopråb', classification: 'formal', decisions: [] },
+      { title: 'Navneopråb', classification: 'formal', decisions: [] },
       false,
     ],
     ['one template for two streets', { title: 'Salg af Elmevej' }, { title: 'Salg af Egevej' }, false],

@@ -6,6 +6,7 @@ import { isGoverning } from '../bodies/name-similarity.ts';
 import { type ItemEdit, separatedItems } from '../edits/matters.ts';
 import { isInMeeting } from '../people/group.ts';
 import { wideKeysOf } from '../repeats.ts';
+import { rules } from '../rules.ts';
 import { dayOrNull, textOrNull } from '../values.ts';
 import { type IndexedItem, key, mark } from './items.ts';
 import { routeReader } from './routes.ts';
@@ -40,7 +41,7 @@ export function itemReader(db: DatabaseSync, edits: readonly ItemEdit[]): (docum
   );
   const items = db.prepare(
     `SELECT id, position, number, title, case_number, reading, measure, closed, ${effectSql} AS effect,
-        coalesce((SELECT min(record_kind = 'procedure') FROM decisions WHERE item = i.id), classification = 'formal') AS is_formal
+        (SELECT min(record_kind = 'procedure') FROM decisions WHERE item = i.id) AS is_formal, classification
       FROM items i WHERE meeting = ?`,
   );
   const [routes, separated, detailsIn] = [routeReader(db), separatedItems(edits), detailReader(db, edits)];
@@ -53,7 +54,10 @@ export function itemReader(db: DatabaseSync, edits: readonly ItemEdit[]): (docum
     const bodies = routes.jointBodies(scope, String(meeting.meeting_key));
     const governs = isGoverning(textOrNull(meeting.body) ?? '', textOrNull(meeting.organization));
     return items.all(document).map((row) => {
-      const isFormal = row.is_formal === 1 || termsOf(String(row.title), String(meeting.language)).length === 0;
+      const terms = termsOf(String(row.title), String(meeting.language)).length;
+      // "Roll call" is formal without a decision, unlike "Follow-up on the plan for the harbour".
+      const isBare = row.is_formal === null && row.classification === 'formal' && terms < rules.specificTitle;
+      const isFormal = row.is_formal === 1 || terms === 0 || isBare;
       const phrases = isFormal ? [] : phraseKeysOf(paperOf({ id: String(row.id), title: String(row.title) }));
       const details = detailsOf(String(row.id));
       const context = details.flatMap((each) => each.context ?? []);
