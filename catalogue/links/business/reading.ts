@@ -56,7 +56,7 @@ export function itemReader(db: DatabaseSync, edits: readonly ItemEdit[]): (docum
     return items.all(document).map((row) => {
       const terms = termsOf(String(row.title), String(meeting.language)).length;
       // "Roll call" is formal without a decision, unlike "Follow-up on the plan for the harbour".
-      const isBare = row.is_formal === null && row.classification === 'formal' && terms < rules.specificTitle;
+      const isBare = row.is_formal === null && row.classification === 'formal' && terms <= rules.specificTitle;
       const isFormal = row.is_formal === 1 || terms === 0 || isBare;
       const phrases = isFormal ? [] : phraseKeysOf(paperOf({ id: String(row.id), title: String(row.title) }));
       const details = detailsOf(String(row.id));
