@@ -82,7 +82,9 @@ function expectedTables(file: string, meetings: ReadonlySet<unknown>): Map<strin
     if (name !== 'documents' && !key) continue;
     const own = rows.filter((row) => meetings.has(String(row[String(key?.from ?? 'id')]).split('.')[0]));
     for (const row of own) for (const { table, from } of keys) mentioned.add(`${table} ${row[String(from)]}`);
-    expected.set(name, own);
+    // Without a revision, an id is the lasting one.
+    const lasts = ['meetings', 'items', 'decisions', 'votes'].includes(name);
+    expected.set(name, lasts ? own.map((row) => ({ ...row, lasting_id: row.id })) : own);
   }
   for (const { name, rows, keys } of tables.filter((each) => !expected.has(each.name))) {
     const key = shared.includes(name) ? { table: name, from: 'id' } : keys.find(({ required }) => required);
